@@ -10,7 +10,7 @@ WORKDIR /synod
 COPY package.json package-lock.json .npmrc ./
 RUN npm ci --omit=dev --ignore-scripts && npm cache clean --force
 # The server shares its ids and keys with the protocols.
-COPY protocols/contract protocols/contract
+COPY protocols/shared/contract protocols/shared/contract
 COPY signaling signaling
 COPY --from=build /synod/build build
 

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import adapter from '@sveltejs/adapter-static';
 import { buildVersionNow } from './src/cli/setup/build.mjs';
 import { filesAt } from './src/cli/setup/files.mjs';
-import { browserCheckHash, withBrowserCheck } from './src/lib/version/browsers.mjs';
+import { browserCheckHash, withBrowserCheck } from './src/lib/runtime/version/browsers.mjs';
 
 const page = 'build/index.html';
 const version = buildVersionNow();
@@ -22,7 +22,7 @@ const notKept = /^(pictures\/|\w+\.html|service-worker\.js|_app\/(version|on-dem
 /** Lists the files that the service worker keeps beside the page. SvelteKit's own list lacks those of the workers. */
 function listFiles() {
   const paths = filesAt('build').map((file) => file.slice('build/'.length));
-  /** @type {string[]} The service worker keeps these when they are used: src/lib/version/vite-plugin.ts. */
+  /** @type {string[]} The service worker keeps these when they are used: src/lib/runtime/version/vite-plugin.ts. */
   const onDemand = JSON.parse(readFileSync('build/_app/on-demand.json', 'utf8'));
   const files = paths.filter((path) => !notKept.test(path) && !onDemand.includes(path));
   writeFileSync('build/_app/files.json', JSON.stringify({ version, files }));
@@ -57,7 +57,7 @@ export default {
     router: { type: 'hash' },
     paths: { relative: true },
     version: { name: version },
-    // The page chooses the moment: src/lib/version/offline-copy.ts.
+    // The page chooses the moment: src/lib/runtime/version/offline-copy.ts.
     serviceWorker: { register: false },
     // The policy is in a meta element, so it works on any static host. Names and traces of strangers are drawn as text.
     // If one ever became markup, it could run no script, and could contact only signaling servers.

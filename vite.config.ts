@@ -1,15 +1,15 @@
 import { sveltekit } from '@sveltejs/kit/vite';
 import { defaultClientConditions, defineConfig, type Plugin } from 'vite';
 import svelteConfig from './svelte.config.js';
-import { codeVersionNow } from './src/lib/replay/code-version.ts';
-import { partsPlugin } from './src/lib/ui/app/vite-plugin.ts';
-import { embedPlugin } from './src/lib/ui/embed/vite-plugin.ts';
-import { expandMedia } from './src/lib/ui/kit/styles/media.ts';
-import { translationPlugin } from './src/lib/ui/translation/vite-plugin.ts';
-import { apiPlugin } from './src/lib/sandbox/vite-plugin.ts';
-import { withoutReasonsPlugin } from './src/lib/tab/vite-plugin.ts';
-import { buildTarget } from './src/lib/version/browsers.mjs';
-import { onDemandPlugins } from './src/lib/version/vite-plugin.ts';
+import { codeVersionNow } from './src/lib/runtime/replay/code-version.ts';
+import { partsPlugin } from './src/lib/app/shell/vite-plugin.ts';
+import { embedPlugin } from './src/lib/app/embed/vite-plugin.ts';
+import { expandMedia } from './src/lib/ui/base/kit/styles/media.ts';
+import { translationPlugin } from './src/lib/ui/base/translation/vite-plugin.ts';
+import { apiPlugin } from './src/lib/runtime/sandbox/vite-plugin.ts';
+import { withoutReasonsPlugin } from './src/lib/runtime/tab/vite-plugin.ts';
+import { buildTarget } from './src/lib/runtime/version/browsers.mjs';
+import { onDemandPlugins } from './src/lib/runtime/version/vite-plugin.ts';
 import { signalingPlugin } from './signaling/vite-plugin.ts';
 
 /** SvelteKit warns of a layout that does not render its children. */

@@ -2,8 +2,13 @@
 import { more } from '#more-protocols';
 import { benOr } from './benor/protocol.ts';
 import { commonCoin } from './commoncoin/protocol.ts';
-import { hasLog, type Form, type Protocol, type ProtocolOutline } from './contract/protocol.ts';
-import { votersMinOf } from './contract/switches.ts';
+import {
+  hasLog,
+  type Form,
+  type Protocol,
+  type ProtocolOutline,
+} from './shared/contract/protocol.ts';
+import { votersMinOf } from './shared/contract/switches.ts';
 import { generals } from './generals/protocol.ts';
 import { basicHotStuff, hotStuff, jolteon } from './hotstuff/protocol.ts';
 import { honeyBadger } from './honeybadger/protocol.ts';

@@ -9,7 +9,7 @@ import {
   oldestBrowsers,
   requiredFunctions,
   requiredStyles,
-} from '#lib/version/browsers.mjs';
+} from '#runtime/version/browsers.mjs';
 import {
   browsers,
   builtIn,

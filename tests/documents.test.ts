@@ -21,7 +21,8 @@ function missingIn(document: string, text: string): string[] {
 }
 
 test('a wrong link and a wrong name are found', () => {
-  const text = '[a](lib/gone) [b](lib/host) `host/gone.ts` `host/host.ts` `src/gone` `src/lib`';
+  const text =
+    '[a](lib/gone) [b](lib/runtime/host) `host/gone.ts` `host/host.ts` `src/gone` `src/lib`';
   expect(missingIn('src/README.md', text)).toEqual(['lib/gone', 'host/gone.ts', 'src/gone']);
 });
 

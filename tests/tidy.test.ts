@@ -10,7 +10,7 @@ import {
   missingValueFindings,
   unawaitedFindings,
 } from './setup/can-fail.ts';
-import { areaOf, importFindings, spellingFindings } from './setup/imports.ts';
+import { importFindings, layerOf, spellingFindings } from './setup/imports.ts';
 import {
   fileNameFindings,
   filePathFindings,
@@ -69,68 +69,50 @@ const svelte = (script: string) => `<script lang="ts">${script}</script>`;
 test('there are files to look at, and each has its place', () => {
   expect(sources.length).toBeGreaterThan(50);
   expect(sources.map(({ path }) => path)).toContain('tests/tidy.test.ts');
-  expect(areaOf('protocols/contract/ids.ts')).toBe('ids');
-  expect(areaOf('protocols/raft/rules.ts')).toBe('protocol raft');
-  expect(areaOf('src/routes/+page.svelte')).toBe('routes');
+  expect(layerOf('protocols/raft/rules.ts')).toMatchObject({ folder: 'protocols/raft/' });
+  expect(layerOf('tests/tidy.test.ts')).toBeNull();
+  // A new folder in src/lib needs a line in the table.
+  const unplaced = sources.filter(
+    ({ path }) => path.startsWith('src/lib/') && layerOf(path)?.folder === 'src/',
+  );
+  expect(unplaced.map(({ path }) => path)).toEqual([]);
 });
 
 hold('imports point one way', importFindings, {
   bad: [
-    ['protocols/raft/replica.ts', `import { a } from '../pbft/rules.ts';`],
-    ['protocols/raft/replica.ts', `export { a } from '#lib/host/host.ts';`],
+    ['protocols/raft/replica.ts', `import { a } from '#protocols/pbft/rules.ts';`],
+    ['protocols/raft/replica.ts', `export { a } from '#runtime/host/host.ts';`],
     ['protocols/raft/replica.ts', `import { openDB } from 'idb';`],
-    ['protocols/contract/replica.ts', `import type { A } from '../raft/messages.ts';`],
-    ['protocols/contract/replica.ts', `import { protocols } from '../registry.ts';`],
-    ['src/lib/host/host.ts', `import { a } from '../tab/disk.ts';`],
-    ['src/lib/host/host.ts', `import { a } from '#protocols/registry.ts';`],
-    ['src/lib/simulator/world.ts', `import { a } from '../tab/disk.ts';`],
-    ['src/lib/tab/tab.ts', `import { a } from '../room/seats.ts';`],
-    ['src/lib/tab/tab.ts', `const w = new Worker(new URL('../room/a.ts', import.meta.url));`],
-    ['src/lib/mesh/mesh.ts', `import { a } from '../tab/disk.ts';`],
-    ['src/lib/mesh/mesh.ts', `import { a } from '#signaling/messages.ts';`],
-    ['src/lib/room/room.ts', `import type { A } from '#lib/ui/model/seat.ts';`],
-    ['src/lib/room/room.ts', `import { a } from '#protocols/raft/replica.ts';`],
-    ['src/lib/room/room.ts', `const a: import('#lib/ui/model/seat.ts').A = 1;`],
-    ['src/lib/room/room.ts', `import { a } from '#signaling/server.ts';`],
-    ['src/lib/room/room.ts', `await import('#lib/ui/stage/Ring.svelte');`],
-    [
-      'src/lib/ui/stage/ring/Ring.svelte',
-      svelte(`import Page from '../../../routes/+page.svelte';`),
-    ],
-    ['src/lib/ui/room/x.ts', `import { a } from '#protocols/raft/rules.ts';`],
-    ['src/lib/ui/protocols/pbft/slots.ts', `import type { A } from '#protocols/raft/events.ts';`],
-    ['src/lib/ui/protocols/pbft/slots.ts', `import { a } from '../hotstuff/tree.ts';`],
-    ['src/lib/ui/kit/x.ts', `import type { A } from '#lib/ui/model/seat.ts';`],
-    ['src/lib/ui/lobby/x.ts', `await import('#lib/ui/room/Room.svelte');`],
-    ['src/lib/ui/stage/x.ts', `import { a } from '#lib/ui/protocols/pbft/slots.ts';`],
-    ['src/lib/ui/unlisted/x.ts', `import { a } from '#lib/ui/kit/keys.ts';`],
-    ['src/routes/+page.svelte', svelte(`import { a } from '#lib/room/session.ts';`)],
-    ['src/cli/simulate.ts', `import { a } from '#lib/ui/kit/words/amounts.ts';`],
-    ['signaling/server/server.ts', `import { a } from '#protocols/contract/replica.ts';`],
-    ['signaling/rules/messages.ts', `import { a } from './room.ts';`],
+    ['protocols/shared/kit/x.ts', `import type { A } from '#protocols/raft/messages.ts';`],
+    ['protocols/shared/kit/x.ts', `import { protocols } from '#protocols/registry.ts';`],
     ['signaling/rules/room.ts', `import express from 'express';`],
+    ['signaling/main.ts', `import { a } from '#protocols/registry.ts';`],
+    ['src/lib/runtime/room/x.ts', `import { a } from '#protocols/raft/replica.ts';`],
+    ['src/lib/runtime/room/x.ts', `import type { A } from '#features/banks/in-room.ts';`],
+    ['src/lib/runtime/room/x.ts', `const a: import('#ui/cluster/model/seat.ts').A = 1;`],
+    ['src/lib/runtime/room/x.ts', `new Worker(new URL('../../app/a.ts', import.meta.url));`],
+    ['src/lib/runtime/room/x.ts', `import { a } from '../../../../tests/setup/size.ts';`],
+    ['src/lib/ui/base/kit/x.ts', `import type { A } from '#ui/cluster/model/seat.ts';`],
+    ['src/lib/ui/screens/room/X.svelte', svelte(`await import('#features/banks/ui/A.svelte');`)],
+    ['src/lib/ui/cluster/protocols/pbft/x.ts', `import type { A } from '#protocols/raft/a.ts';`],
+    ['src/lib/ui/cluster/stage/x.ts', `import { a } from '#ui/cluster/protocols/pbft/a.ts';`],
+    ['src/lib/features/printer/x.ts', `import { a } from '#features/banks/in-room.ts';`],
+    ['src/lib/features/workshop/x.ts', `import { a } from '#app/shell/a.ts';`],
   ],
   good: [
-    ['protocols/raft/replica.ts', `import { a } from '../contract/replica.ts';`],
+    ['protocols/raft/replica.ts', `import { a } from '#protocols/shared/contract/replica.ts';`],
     ['protocols/raft/messages.ts', `import * as v from 'valibot';`],
-    ['protocols/registry.ts', `import { raft } from './raft/index.ts';`],
-    ['src/lib/mesh/mesh.ts', `import { a } from '../tab/clock.ts';`],
-    ['src/lib/tab/tab.ts', `import { a } from '#protocols/registry.ts';`],
-    ['src/lib/tab/tab.ts', `import type { Section } from '../mesh/transport.ts';`],
-    ['src/lib/ui/protocols/pbft/slots.ts', `import type { A } from '#protocols/pbft/summary.ts';`],
-    ['src/lib/ui/protocols/registry.ts', `import { progressOf } from './pbft/slots.ts';`],
-    ['signaling/main.ts', `const folder = new URL('../build', import.meta.url);`],
-    [
-      'src/lib/ui/stage/ring/Ring.svelte',
-      svelte(`import type { A } from '#lib/ui/model/seat.ts';`),
-    ],
-    ['src/routes/+page.svelte', svelte(`import Home from '#lib/ui/home/Home.svelte';`)],
-    ['signaling/rules/room.ts', `import { a } from '#protocols/contract/ids.ts';`],
+    ['protocols/registry.ts', `import { raft } from './raft/protocol.ts';`],
+    ['src/lib/runtime/tab/x.ts', `import { a } from '#protocols/registry.ts';`],
+    ['src/lib/ui/cluster/protocols/pbft/x.ts', `import type { A } from '#protocols/pbft/a.ts';`],
+    ['src/lib/ui/cluster/protocols/registry.ts', `import { a } from './pbft/slots.ts';`],
+    ['src/lib/features/workshop/x.ts', `import { a } from '#features/printer/in-room.ts';`],
+    ['src/routes/+page.svelte', svelte(`import Home from '#app/home/Home.svelte';`)],
     ['tests/raft.test.ts', `import { a } from '#protocols/raft/rules.ts';`],
   ],
 });
 
-const inCore = (text: string): Sample => ['protocols/contract/x.ts', text];
+const inCore = (text: string): Sample => ['protocols/shared/contract/x.ts', text];
 
 hold('protocols are pure', purityFindings, {
   bad: [
@@ -147,68 +129,70 @@ hold('protocols are pure', purityFindings, {
     'crypto.getRandomValues(a)',
     'const now = Date;',
     'const { random } = globalThis.Math;',
-  ].map(inCore),
+  ]
+    .map(inCore)
+    .concat([['src/lib/features/printer/program/x.ts', 'Date.now()']]),
   good: [
     ...['// a window of Date', 'a.window', 'interface A { window: number }', '"Promise"'].map(
       inCore,
     ),
-    ['src/lib/tab/x.ts', 'Date.now()'],
+    ['src/lib/runtime/tab/x.ts', 'Date.now()'],
     ['protocols/raft/protocol.ts', `async () => await import('./testing/index.ts')`],
   ],
 });
 
 hold('only the mesh touches WebRTC', webRtcFindings, {
   bad: [
-    ['src/lib/room/x.ts', 'new RTCPeerConnection()'],
+    ['src/lib/runtime/room/x.ts', 'new RTCPeerConnection()'],
     ['src/routes/+page.svelte', svelte('let channel: RTCDataChannel;')],
-    ['src/lib/tab/x.ts', `import Peer from 'simple-peer/simplepeer.min.js';`],
-    ['src/lib/room/x.ts', `await import('peerjs');`],
+    ['src/lib/runtime/tab/x.ts', `import Peer from 'simple-peer/simplepeer.min.js';`],
+    ['src/lib/runtime/room/x.ts', `await import('peerjs');`],
   ],
   good: [
-    ['src/lib/mesh/x.ts', 'new RTCPeerConnection()'],
+    ['src/lib/runtime/mesh/x.ts', 'new RTCPeerConnection()'],
     ['signaling/x.ts', '// For RTCPeerConnection'],
   ],
 });
 
 hold('site data is asked for where its refusal is expected', siteDataFindings, {
   bad: [
-    ['src/lib/ui/room/x.ts', `localStorage.getItem('a')`],
-    ['src/lib/ui/room/X.svelte', svelte(`sessionStorage.clear();`)],
-    ['src/lib/room/x.ts', `const channel = new BroadcastChannel('a');`],
-    ['src/lib/room/x.ts', `platform.indexedDB().open('a');`],
+    ['src/lib/ui/screens/room/x.ts', `localStorage.getItem('a')`],
+    ['src/lib/ui/screens/room/X.svelte', svelte(`sessionStorage.clear();`)],
+    ['src/lib/runtime/room/x.ts', `const channel = new BroadcastChannel('a');`],
+    ['src/lib/runtime/room/x.ts', `platform.indexedDB().open('a');`],
   ],
   good: [
-    ['src/lib/tab/storage/site-data.ts', 'localStorage'],
-    ['src/lib/ui/room/x.ts', '// localStorage'],
-    ['src/lib/room/x.ts', 'let channel: BroadcastChannel;'],
+    ['src/lib/runtime/tab/storage/site-data.ts', 'localStorage'],
+    ['src/lib/ui/screens/room/x.ts', '// localStorage'],
+    ['src/lib/runtime/room/x.ts', 'let channel: BroadcastChannel;'],
   ],
 });
 
 hold('a room gets time, chance and the network from its platform', platformFindings, {
   bad: [
-    ['src/lib/room/x.ts', 'const at = Date.now();'],
-    ['src/lib/hall/x.ts', 'setTimeout(retry, 1_000 * Math.random());'],
-    ['src/lib/ui/room/x.svelte.ts', 'const socket = new WebSocket(url);'],
+    ['src/lib/runtime/room/x.ts', 'const at = Date.now();'],
+    ['src/lib/runtime/hall/x.ts', 'setTimeout(retry, 1_000 * Math.random());'],
+    ['src/lib/ui/screens/room/x.svelte.ts', 'const socket = new WebSocket(url);'],
   ],
   good: [
-    ['src/lib/room/x.ts', 'clock.setTimeout(retry, 1_000 * platform.random());'],
-    ['src/lib/tab/clock.ts', 'const at = Date.now();'],
+    ['src/lib/runtime/room/x.ts', 'clock.setTimeout(retry, 1_000 * platform.random());'],
+    ['src/lib/runtime/tab/clock.ts', 'const at = Date.now();'],
   ],
 });
 
 hold('a worker that does not load is reported', workerFindings, {
-  bad: [['src/lib/tab/x.ts', 'const worker = new Worker(url);']],
-  good: [['src/lib/tab/x.ts', 'const worker = watchLoading(new Worker(url));']],
+  bad: [['src/lib/runtime/tab/x.ts', 'const worker = new Worker(url);']],
+  good: [['src/lib/runtime/tab/x.ts', 'const worker = watchLoading(new Worker(url));']],
 });
 
 hold('files stay short', lengthFindings, {
   bad: [
-    ['src/lib/room/x.ts', '\n'.repeat(linesMax.other + 1)],
-    ['src/lib/ui/room/X.svelte', '\n'.repeat(linesMax['.svelte'] + 1)],
+    ['src/lib/runtime/room/x.ts', '\n'.repeat(linesMax.other + 1)],
+    ['src/lib/ui/screens/room/X.svelte', '\n'.repeat(linesMax['.svelte'] + 1)],
     ['tests/x.test.ts', '\n'.repeat(linesMax.whole + 1)],
   ],
   good: [
-    ['src/lib/room/x.ts', '\n'.repeat(linesMax.other)],
+    ['src/lib/runtime/room/x.ts', '\n'.repeat(linesMax.other)],
     ['tests/x.test.ts', '\n'.repeat(linesMax.whole)],
   ],
 });
@@ -309,16 +293,16 @@ hold('nothing is left for later, and the compiler looks everywhere', markFinding
 
 hold('an import has one spelling', spellingFindings, {
   bad: [
-    ['protocols/raft/replica.ts', `import { a } from '../contract/ids.ts';`],
+    ['protocols/raft/replica.ts', `import { a } from '../shared/contract/ids.ts';`],
     ['protocols/raft/testing/bugs.ts', `import { a } from '#protocols/raft/rules.ts';`],
-    ['src/lib/ui/room/a.ts', `import { a } from '../kit/keys.ts';`],
-    ['src/routes/+page.svelte', svelte(`import { a } from '$lib/ui/kit/keys.ts';`)],
+    ['src/lib/ui/screens/room/a.ts', `import { a } from '../../base/kit/keys.ts';`],
+    ['src/routes/+page.svelte', svelte(`import { a } from '$lib/ui/base/kit/keys.ts';`)],
   ],
   good: [
-    ['protocols/raft/replica.ts', `import { a } from '#protocols/contract/ids.ts';`],
+    ['protocols/raft/replica.ts', `import { a } from '#protocols/shared/contract/ids.ts';`],
     ['protocols/raft/testing/bugs.ts', `import { a } from '../rules.ts';`],
     ['protocols/registry.ts', `import { a } from './raft/protocol.ts';`],
-    ['src/lib/ui/room/a.ts', `import { a } from '#lib/ui/kit/keys.ts';`],
+    ['src/lib/ui/screens/room/a.ts', `import { a } from '#ui/base/kit/keys.ts';`],
   ],
 });
 
@@ -355,7 +339,7 @@ hold('a handler says what it does, and cites its source', handlerFindings, {
       'protocols/pbft/testing/x.ts',
       '/** Checks each vote that a replica sends. */ function onSend() {}',
     ],
-    ['src/lib/room/x.ts', 'function onVote() {}'],
+    ['src/lib/runtime/room/x.ts', 'function onVote() {}'],
   ],
 });
 
@@ -373,7 +357,9 @@ describe('an exported name has one meaning', () => {
     paths.map((path) => sourceOf(path, 'export interface Vote {}'));
 
   test('bites: two features', () => {
-    expect(ambiguousNames(exporting('src/lib/room/a.ts', 'protocols/kit/a.ts'))).toHaveLength(1);
+    expect(
+      ambiguousNames(exporting('src/lib/runtime/room/a.ts', 'protocols/shared/kit/a.ts')),
+    ).toHaveLength(1);
   });
   test('lets pass: two protocols', () => {
     expect(ambiguousNames(exporting('protocols/raft/a.ts', 'protocols/pbft/a.ts'))).toEqual([]);
@@ -383,7 +369,7 @@ describe('an exported name has one meaning', () => {
   });
 });
 
-const inScreen = (text: string): Sample => ['src/lib/ui/room/X.svelte', text];
+const inScreen = (text: string): Sample => ['src/lib/ui/screens/room/X.svelte', text];
 
 hold('no screen speaks of a book that it never names', bookFindings, {
   bad: [

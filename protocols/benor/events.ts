@@ -1,6 +1,12 @@
 /** The events that a Ben-Or replica reports to the screens. */
-import { event, eventTable, number, optional, type NoteOf } from '#protocols/contract/events.ts';
-import { instanceEvents, valueField } from '#protocols/instances/events.ts';
+import {
+  event,
+  eventTable,
+  number,
+  optional,
+  type NoteOf,
+} from '#protocols/shared/contract/events.ts';
+import { instanceEvents, valueField } from '#protocols/shared/instances/events.ts';
 import { reasons } from './reasons.ts';
 import { instances } from './setting.ts';
 

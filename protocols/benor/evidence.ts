@@ -2,12 +2,12 @@
  * Evidence in Ben-Or: two different statements where an honest replica makes one. A decision has no certificate, so
  * there are no forks to investigate.
  */
-import { withoutCertificates } from '#protocols/kit/evidence/evidence-watch.ts';
+import { withoutCertificates } from '#protocols/shared/kit/evidence/evidence-watch.ts';
 import {
   twoByOneSigner,
   type Accountability,
   type EvidenceKind,
-} from '#protocols/kit/evidence/evidence.ts';
+} from '#protocols/shared/kit/evidence/evidence.ts';
 import { statementSchema, type BenOrStatement } from './messages.ts';
 import { instances } from './setting.ts';
 

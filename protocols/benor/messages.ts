@@ -1,8 +1,8 @@
 /** The messages of Ben-Or. The protocol needs no signatures; Synod adds them so that two-faced votes leave evidence. */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/contract/client.ts';
-import { bitSchema } from '#protocols/contract/instances.ts';
-import { signedSchema, type Signed } from '#protocols/kit/signatures/signed.ts';
+import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { bitSchema } from '#protocols/shared/contract/instances.ts';
+import { signedSchema, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 
 /** With more replicas, the flips agree so rarely that an instance takes hours. Eleven tolerate two liars. */
 export const votersMax = 11;

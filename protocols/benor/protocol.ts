@@ -1,9 +1,9 @@
 /** Ben-Or as the registry knows it. */
-import { signedRequestSchema } from '#protocols/contract/client.ts';
-import type { Protocol } from '#protocols/contract/protocol.ts';
-import type { SizeView, Terms } from '#protocols/contract/terms.ts';
-import { seconds } from '#protocols/contract/words.ts';
-import { instanceTerms } from '#protocols/instances/terms.ts';
+import { signedRequestSchema } from '#protocols/shared/contract/client.ts';
+import type { Protocol } from '#protocols/shared/contract/protocol.ts';
+import type { SizeView, Terms } from '#protocols/shared/contract/terms.ts';
+import { seconds } from '#protocols/shared/contract/words.ts';
+import { instanceTerms } from '#protocols/shared/instances/terms.ts';
 import { benOrEvents, type BenOrNote } from './events.ts';
 import { accountability } from './evidence.ts';
 import { messageSchema, votersMax, type BenOrMessage } from './messages.ts';

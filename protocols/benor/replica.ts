@@ -1,18 +1,23 @@
 /** One Ben-Or replica: hands each event to its handler, resumes after a crash, and repeats lost messages. */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { Bit } from '#protocols/contract/instances.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import type { ReplicaContext } from '#protocols/contract/protocol.ts';
-import type { DurableState, Event, OperatorRequest, Replica } from '#protocols/contract/replica.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Bit } from '#protocols/shared/contract/instances.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
+import type {
+  DurableState,
+  Event,
+  OperatorRequest,
+  Replica,
+} from '#protocols/shared/contract/replica.ts';
 import {
   createSeries,
   decisionsFrom,
   hearDecision,
   recoverSeries,
   takeInput,
-} from '#protocols/instances/series.ts';
-import { mayAnswer } from '#protocols/kit/answers.ts';
-import type { Signed } from '#protocols/kit/signatures/signed.ts';
+} from '#protocols/shared/instances/series.ts';
+import { mayAnswer } from '#protocols/shared/kit/answers.ts';
+import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import type { BenOrNote } from './events.ts';
 import type { BenOrMessage, Status, Vote } from './messages.ts';
 import { honest, type Rules } from './rules.ts';

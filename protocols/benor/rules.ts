@@ -6,8 +6,8 @@
  * Comments in this folder cite the steps of the paper's protocols A and B: step 1 reports, step 2 proposes, and step 3
  * decides, adopts or flips. The paper calls a phase a round. BO numbers are those of the README.
  */
-import type { Bit } from '#protocols/contract/instances.ts';
-import { crashesTolerated } from '#protocols/contract/quorum.ts';
+import type { Bit } from '#protocols/shared/contract/instances.ts';
+import { crashesTolerated } from '#protocols/shared/contract/quorum.ts';
 
 /** The paper's protocol A tolerates crashes, and its protocol B lies. */
 export type Model = 'crash' | 'byzantine';

@@ -1,7 +1,7 @@
 /** What all replicas of an epoch share. */
-import type { Instances } from '#protocols/contract/instances.ts';
-import type { Switch } from '#protocols/contract/switches.ts';
-import { answersTimer } from '#protocols/kit/answers.ts';
+import type { Instances } from '#protocols/shared/contract/instances.ts';
+import type { Switch } from '#protocols/shared/contract/switches.ts';
+import { answersTimer } from '#protocols/shared/kit/answers.ts';
 import type { Model } from './rules.ts';
 
 export const instances: Instances = { values: ['tea', 'soup'], inputs: 'all' };

@@ -1,11 +1,11 @@
 /** The state of one Ben-Or replica, as plain data. */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { Bit } from '#protocols/contract/instances.ts';
-import type { ReplicaContext } from '#protocols/contract/protocol.ts';
-import type { Effect } from '#protocols/contract/replica.ts';
-import type { Series } from '#protocols/instances/series.ts';
-import type { Answered } from '#protocols/kit/answers.ts';
-import type { Signed } from '#protocols/kit/signatures/signed.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Bit } from '#protocols/shared/contract/instances.ts';
+import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
+import type { Effect } from '#protocols/shared/contract/replica.ts';
+import type { Series } from '#protocols/shared/instances/series.ts';
+import type { Answered } from '#protocols/shared/kit/answers.ts';
+import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import type { BenOrNote } from './events.ts';
 import type { BenOrMessage, Vote } from './messages.ts';
 import type { Model, Rules, Thresholds } from './rules.ts';

@@ -1,10 +1,10 @@
 /** A Ben-Or replica and its messages as a screen shows them, and how its messages are counted. */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/contract/client.ts';
-import type { Counts } from '#protocols/contract/counts.ts';
-import { bitSchema } from '#protocols/contract/instances.ts';
-import type { Frozen, MessageSummary, ReplicaSummary } from '#protocols/contract/summary.ts';
-import { announcersOf, summarizeSeries } from '#protocols/instances/series.ts';
+import { integerSchema } from '#protocols/shared/contract/client.ts';
+import type { Counts } from '#protocols/shared/contract/counts.ts';
+import { bitSchema } from '#protocols/shared/contract/instances.ts';
+import type { Frozen, MessageSummary, ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import { announcersOf, summarizeSeries } from '#protocols/shared/instances/series.ts';
 import type { BenOrMessage } from './messages.ts';
 import { counted, phaseOf, resultsMax, steps, type BenOrState } from './state.ts';
 

@@ -1,6 +1,6 @@
 /** The phases of one instance, and its end (BO1 to BO6). Steps 1 to 3 are those of the paper: see `rules.ts`. */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { Bit } from '#protocols/contract/instances.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Bit } from '#protocols/shared/contract/instances.ts';
 import {
   decide,
   hearDecision,
@@ -8,8 +8,8 @@ import {
   moveTo,
   announcersOf,
   type InstanceDecision,
-} from '#protocols/instances/series.ts';
-import { toBeSigned, type Signed } from '#protocols/kit/signatures/signed.ts';
+} from '#protocols/shared/instances/series.ts';
+import { toBeSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import type { BenOrStatement, Said, Vote } from './messages.ts';
 import { lastPhaseAfter } from './rules.ts';
 import { timers, tossSwitch } from './setting.ts';

@@ -1,7 +1,7 @@
 /** What a replica tells the screens. */
-import { eventTable, type NoteOf } from '#protocols/contract/events.ts';
-import { instanceEvents } from '#protocols/instances/events.ts';
-import { agreementEvents } from '#protocols/kit/agreement/events.ts';
+import { eventTable, type NoteOf } from '#protocols/shared/contract/events.ts';
+import { instanceEvents } from '#protocols/shared/instances/events.ts';
+import { agreementEvents } from '#protocols/shared/kit/agreement/events.ts';
 import { reasons } from './reasons.ts';
 import { instances } from './setting.ts';
 

@@ -1,8 +1,11 @@
 /** Evidence: two different votes in one step, or a false share. A decision has no certificate. */
-import { doubleVote, falseShare, topicOf } from '#protocols/kit/agreement/evidence.ts';
-import { statementSchema, type AgreementStatement } from '#protocols/kit/agreement/messages.ts';
-import { withoutCertificates } from '#protocols/kit/evidence/evidence-watch.ts';
-import type { Accountability } from '#protocols/kit/evidence/evidence.ts';
+import { doubleVote, falseShare, topicOf } from '#protocols/shared/kit/agreement/evidence.ts';
+import {
+  statementSchema,
+  type AgreementStatement,
+} from '#protocols/shared/kit/agreement/messages.ts';
+import { withoutCertificates } from '#protocols/shared/kit/evidence/evidence-watch.ts';
+import type { Accountability } from '#protocols/shared/kit/evidence/evidence.ts';
 import { instances } from './setting.ts';
 
 const kinds = [doubleVote, falseShare];

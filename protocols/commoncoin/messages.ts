@@ -1,10 +1,10 @@
 /** The messages of the agreements, and one that asks for lost ones. */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/contract/client.ts';
+import { integerSchema } from '#protocols/shared/contract/client.ts';
 import {
   agreementMessageSchemas,
   type AgreementMessage,
-} from '#protocols/kit/agreement/messages.ts';
+} from '#protocols/shared/kit/agreement/messages.ts';
 
 /** CC12: asks for everything that the receiver has said from this instance on. It changes nothing, so it is not signed. */
 interface Again {

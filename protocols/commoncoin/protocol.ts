@@ -1,11 +1,11 @@
 /** The agreement with a common coin as the registry knows it. */
-import { signedRequestSchema } from '#protocols/contract/client.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import type { Protocol } from '#protocols/contract/protocol.ts';
-import { faultsTolerated } from '#protocols/contract/quorum.ts';
-import type { SizeView, Terms } from '#protocols/contract/terms.ts';
-import { instanceTerms } from '#protocols/instances/terms.ts';
-import { sharesNeeded } from '#protocols/kit/signatures/threshold.ts';
+import { signedRequestSchema } from '#protocols/shared/contract/client.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Protocol } from '#protocols/shared/contract/protocol.ts';
+import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
+import type { SizeView, Terms } from '#protocols/shared/contract/terms.ts';
+import { instanceTerms } from '#protocols/shared/instances/terms.ts';
+import { sharesNeeded } from '#protocols/shared/kit/signatures/threshold.ts';
 import { coinEvents, type CoinNote } from './events.ts';
 import { accountability } from './evidence.ts';
 import { messageSchema, type CoinMessage } from './messages.ts';

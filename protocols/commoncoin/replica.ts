@@ -1,15 +1,15 @@
 /** One replica: runs an agreement for each instance, one after the other, and asks again for lost messages. */
 import * as honestRules from './rules.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import type { ReplicaContext } from '#protocols/contract/protocol.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type {
   DurableState,
   Effect,
   Event,
   OperatorRequest,
   Replica,
-} from '#protocols/contract/replica.ts';
+} from '#protocols/shared/contract/replica.ts';
 import {
   announcersOf,
   decide,
@@ -17,7 +17,7 @@ import {
   moveTo,
   recoverSeries,
   takeInput,
-} from '#protocols/instances/series.ts';
+} from '#protocols/shared/instances/series.ts';
 import {
   agreementKey,
   coinNameIn,
@@ -29,9 +29,9 @@ import {
   repeatStatements,
   type Agreement,
   type Party,
-} from '#protocols/kit/agreement/agreement.ts';
-import { messageOf, type AgreementMessage } from '#protocols/kit/agreement/messages.ts';
-import { damage } from '#protocols/kit/damage.ts';
+} from '#protocols/shared/kit/agreement/agreement.ts';
+import { messageOf, type AgreementMessage } from '#protocols/shared/kit/agreement/messages.ts';
+import { damage } from '#protocols/shared/kit/damage.ts';
 import type { CoinNote } from './events.ts';
 import type { CoinMessage } from './messages.ts';
 import type { Rules } from './rules.ts';

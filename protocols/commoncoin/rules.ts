@@ -1,6 +1,6 @@
-/** The rules of one agreement are shared with HoneyBadger: read `../kit/agreement/rules.ts` first. */
+/** The rules of one agreement are shared with HoneyBadger: read `../shared/kit/agreement/rules.ts` first. */
 import { withoutConf } from './setting.ts';
-export * from '#protocols/kit/agreement/rules.ts';
+export * from '#protocols/shared/kit/agreement/rules.ts';
 
 export type Rules = typeof import('./rules.ts');
 

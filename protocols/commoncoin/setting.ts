@@ -1,6 +1,6 @@
 /** What all replicas of an epoch share: the words for the values, and the switches. */
-import type { Instances } from '#protocols/contract/instances.ts';
-import type { Switch } from '#protocols/contract/switches.ts';
+import type { Instances } from '#protocols/shared/contract/instances.ts';
+import type { Switch } from '#protocols/shared/contract/switches.ts';
 
 export const instances: Instances = { values: ['tea', 'soup'], inputs: 'all' };
 

@@ -1,9 +1,9 @@
 /** The state of one replica. */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { ReplicaContext } from '#protocols/contract/protocol.ts';
-import { createSeries, type Series } from '#protocols/instances/series.ts';
-import type { Agreement } from '#protocols/kit/agreement/agreement.ts';
-import type { CoinName } from '#protocols/kit/signatures/threshold.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
+import { createSeries, type Series } from '#protocols/shared/instances/series.ts';
+import type { Agreement } from '#protocols/shared/kit/agreement/agreement.ts';
+import type { CoinName } from '#protocols/shared/kit/signatures/threshold.ts';
 import { instances, sharesByHand } from './setting.ts';
 
 export const timers = { again: 'again' } as const;

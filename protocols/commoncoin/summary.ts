@@ -1,19 +1,19 @@
 /** A replica and its messages as a screen shows them, and how its messages are counted. */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/contract/client.ts';
-import type { Counts } from '#protocols/contract/counts.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { bitSchema, type Bit } from '#protocols/contract/instances.ts';
-import { faultsTolerated } from '#protocols/contract/quorum.ts';
+import { integerSchema } from '#protocols/shared/contract/client.ts';
+import type { Counts } from '#protocols/shared/contract/counts.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { bitSchema, type Bit } from '#protocols/shared/contract/instances.ts';
+import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
 import {
   idsSchema,
   type Frozen,
   type MessageSummary,
   type ReplicaSummary,
-} from '#protocols/contract/summary.ts';
-import { summarizeSeries, type InstanceProgress } from '#protocols/instances/series.ts';
-import type { Agreement, AgreementRound } from '#protocols/kit/agreement/agreement.ts';
-import { sharesNeeded } from '#protocols/kit/signatures/threshold.ts';
+} from '#protocols/shared/contract/summary.ts';
+import { summarizeSeries, type InstanceProgress } from '#protocols/shared/instances/series.ts';
+import type { Agreement, AgreementRound } from '#protocols/shared/kit/agreement/agreement.ts';
+import { sharesNeeded } from '#protocols/shared/kit/signatures/threshold.ts';
 import type { CoinMessage } from './messages.ts';
 import { heldShare, roundIn, type CoinState } from './state.ts';
 

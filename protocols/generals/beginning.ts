@@ -2,7 +2,7 @@
  * Which instances a general begins, and which it forgets. A lying commander can give any number of orders. A lieutenant
  * must stay bounded (K11), and must still finish every instance that another loyal lieutenant finishes (IC1).
  */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { forgetWrites } from './durable.ts';
 import type { OrderMessage } from './messages.ts';
 import { hearOrder, note, persistAndPassOn } from './rounds.ts';

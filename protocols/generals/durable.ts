@@ -1,5 +1,5 @@
 /** The disk of a general: one record for each instance that it keeps. */
-import type { DurableState, Json, Write } from '#protocols/contract/replica.ts';
+import type { DurableState, Json, Write } from '#protocols/shared/contract/replica.ts';
 import type { GeneralsState, Instance } from './state.ts';
 
 export const keyOf = (number: number): string => `instance/${String(number).padStart(16, '0')}`;

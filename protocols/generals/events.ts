@@ -8,9 +8,9 @@ import {
   replica,
   replicas,
   type NoteOf,
-} from '#protocols/contract/events.ts';
-import type { Instances } from '#protocols/contract/instances.ts';
-import { instanceEvents, valueField } from '#protocols/instances/events.ts';
+} from '#protocols/shared/contract/events.ts';
+import type { Instances } from '#protocols/shared/contract/instances.ts';
+import { instanceEvents, valueField } from '#protocols/shared/instances/events.ts';
 import { reasons } from './reasons.ts';
 import type { Order } from './rules.ts';
 

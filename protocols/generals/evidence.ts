@@ -1,6 +1,6 @@
 /** What proves that a commander lied. Oral orders carry no statements, so they convict nobody. */
-import { withoutCertificates } from '#protocols/kit/evidence/evidence-watch.ts';
-import type { Accountability, EvidenceKind } from '#protocols/kit/evidence/evidence.ts';
+import { withoutCertificates } from '#protocols/shared/kit/evidence/evidence-watch.ts';
+import type { Accountability, EvidenceKind } from '#protocols/shared/kit/evidence/evidence.ts';
 import { wordFor } from './events.ts';
 import { statementSchema, type OrderStatement } from './messages.ts';
 import { detailOf } from './summary.ts';

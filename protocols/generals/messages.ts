@@ -1,8 +1,8 @@
 /** The one message of the generals, oral or signed. */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/contract/client.ts';
-import { bitSchema } from '#protocols/contract/instances.ts';
-import { signedSchema, type Signed } from '#protocols/kit/signatures/signed.ts';
+import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { bitSchema } from '#protocols/shared/contract/instances.ts';
+import { signedSchema, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import type { Order } from './rules.ts';
 import { generalsMax } from './setting.ts';
 

@@ -1,10 +1,10 @@
 /** The Byzantine generals as the registry knows them. */
-import { signedRequestSchema } from '#protocols/contract/client.ts';
-import type { Protocol } from '#protocols/contract/protocol.ts';
-import type { SizeView, Terms } from '#protocols/contract/terms.ts';
-import { delayBoundOf } from '#protocols/contract/timing.ts';
-import { seconds } from '#protocols/contract/words.ts';
-import { instanceTerms } from '#protocols/instances/terms.ts';
+import { signedRequestSchema } from '#protocols/shared/contract/client.ts';
+import type { Protocol } from '#protocols/shared/contract/protocol.ts';
+import type { SizeView, Terms } from '#protocols/shared/contract/terms.ts';
+import { delayBoundOf } from '#protocols/shared/contract/timing.ts';
+import { seconds } from '#protocols/shared/contract/words.ts';
+import { instanceTerms } from '#protocols/shared/instances/terms.ts';
 import { generalsEvents, instances, type GeneralsNote } from './events.ts';
 import { accountability } from './evidence.ts';
 import { messageSchema, type OrderMessage } from './messages.ts';

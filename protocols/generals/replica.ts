@@ -1,6 +1,11 @@
 /** One general: hands each event to its handler. */
-import type { ReplicaContext } from '#protocols/contract/protocol.ts';
-import type { DurableState, Event, OperatorRequest, Replica } from '#protocols/contract/replica.ts';
+import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
+import type {
+  DurableState,
+  Event,
+  OperatorRequest,
+  Replica,
+} from '#protocols/shared/contract/replica.ts';
 import { giveOrder, onOrder } from './beginning.ts';
 import { recover } from './durable.ts';
 import type { GeneralsNote } from './events.ts';

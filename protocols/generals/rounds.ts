@@ -1,7 +1,7 @@
 /** The rounds of one instance: what a general hears, passes on and decides. */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { delayBoundOf } from '#protocols/contract/timing.ts';
-import { toBeSigned } from '#protocols/kit/signatures/signed.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { delayBoundOf } from '#protocols/shared/contract/timing.ts';
+import { toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
 import { instanceWrite } from './durable.ts';
 import type { GeneralsNote } from './events.ts';
 import type { OrderMessage } from './messages.ts';

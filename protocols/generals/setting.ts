@@ -1,7 +1,7 @@
 /** What all generals agree on beforehand, and the arithmetic that follows from it. */
-import type { Ticks } from '#protocols/contract/replica.ts';
-import type { Switch } from '#protocols/contract/switches.ts';
-import { delayBoundOf, type Timing } from '#protocols/contract/timing.ts';
+import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import type { Switch } from '#protocols/shared/contract/switches.ts';
+import { delayBoundOf, type Timing } from '#protocols/shared/contract/timing.ts';
 import { instancesKept } from './rules.ts';
 
 /** BG8: one digit names a general, and OM(2) has 65 paths for each of so many. */

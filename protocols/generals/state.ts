@@ -1,7 +1,7 @@
 /** The state of one general. */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { Effect } from '#protocols/contract/replica.ts';
-import type { Timing } from '#protocols/contract/timing.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Effect } from '#protocols/shared/contract/replica.ts';
+import type { Timing } from '#protocols/shared/contract/timing.ts';
 import type { GeneralsNote } from './events.ts';
 import type { OrderMessage } from './messages.ts';
 import { commander, type General, type Heard, type Order, type Path, type Rules } from './rules.ts';

@@ -1,16 +1,16 @@
 /** What screens show of a general and of its messages. */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/contract/client.ts';
-import type { Counts } from '#protocols/contract/counts.ts';
-import { bitSchema } from '#protocols/contract/instances.ts';
-import { limits } from '#protocols/contract/limits.ts';
+import { integerSchema } from '#protocols/shared/contract/client.ts';
+import type { Counts } from '#protocols/shared/contract/counts.ts';
+import { bitSchema } from '#protocols/shared/contract/instances.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
 import {
   textSchema,
   type Frozen,
   type MessageSummary,
   type ReplicaSummary,
-} from '#protocols/contract/summary.ts';
-import { delayBoundOf } from '#protocols/contract/timing.ts';
+} from '#protocols/shared/contract/summary.ts';
+import { delayBoundOf } from '#protocols/shared/contract/timing.ts';
 import { wordFor } from './events.ts';
 import { roundsMax, type OrderMessage } from './messages.ts';
 import { commander, generalsOn, newestDecided, pathsOf } from './rules.ts';

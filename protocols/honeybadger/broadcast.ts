@@ -1,8 +1,8 @@
 /** The reliable broadcast of one batch (HB-2, HB-3): all honest replicas deliver the same one, or none delivers any. */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { mayAnswer, sendAnswer } from '#protocols/kit/answers.ts';
-import { notYetSigned, toBeSigned, type Signed } from '#protocols/kit/signatures/signed.ts';
-import { othersThan } from '#protocols/slots/state.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { mayAnswer, sendAnswer } from '#protocols/shared/kit/answers.ts';
+import { notYetSigned, toBeSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
+import { othersThan } from '#protocols/shared/slots/state.ts';
 import { echoedWrite, readiedWrite } from './durable.ts';
 import {
   digestOfPayload,

@@ -2,11 +2,11 @@
  * HB-14: a replica that is behind cannot run the missed slots faster than the others run new ones. So the others tell it
  * what they have executed, many slots at a time. A slot has no certificate, so it needs the same word from f + 1.
  */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import { type Batch, firstBatch } from '#protocols/kit/requests/signed-batch.ts';
-import { digestOf } from '#protocols/slots/messages.ts';
-import { onFetchDecided } from '#protocols/slots/transfer.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { type Batch, firstBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
+import { digestOf } from '#protocols/shared/slots/messages.ts';
+import { onFetchDecided } from '#protocols/shared/slots/transfer.ts';
 import type { Executed, Status } from './messages.ts';
 import type { Badger, BadgerState, ToldPart } from './state.ts';
 

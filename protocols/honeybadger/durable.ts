@@ -5,15 +5,15 @@
  * lost; the others repeat that.
  */
 import * as v from 'valibot';
-import { signedRequestSchema } from '#protocols/contract/client.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import type { DurableState, Write } from '#protocols/contract/replica.ts';
-import { agreementKey, recoverAgreements } from '#protocols/kit/agreement/agreement.ts';
-import { damage, readAs, readBack } from '#protocols/kit/damage.ts';
-import { digestSchema } from '#protocols/kit/encoding/digest.ts';
-import type { Batch } from '#protocols/kit/requests/signed-batch.ts';
-import { digits, putWrite, readStored, type Stored } from '#protocols/slots/durable.ts';
-import { loadStable } from '#protocols/slots/replica.ts';
+import { signedRequestSchema } from '#protocols/shared/contract/client.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { DurableState, Write } from '#protocols/shared/contract/replica.ts';
+import { agreementKey, recoverAgreements } from '#protocols/shared/kit/agreement/agreement.ts';
+import { damage, readAs, readBack } from '#protocols/shared/kit/damage.ts';
+import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
+import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
+import { digits, putWrite, readStored, type Stored } from '#protocols/shared/slots/durable.ts';
+import { loadStable } from '#protocols/shared/slots/replica.ts';
 import { instanceOf, payloadSchema, type Position, positionOf } from './messages.ts';
 import { type Badger, type Held, slotAt } from './state.ts';
 

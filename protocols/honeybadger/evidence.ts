@@ -1,14 +1,14 @@
 /** Evidence in the signed statements of HoneyBadger. */
 import * as v from 'valibot';
-import * as agreement from '#protocols/kit/agreement/evidence.ts';
-import { statementSchema as agreementSchema } from '#protocols/kit/agreement/messages.ts';
-import { shortDigest } from '#protocols/kit/encoding/digest.ts';
-import { withoutCertificates } from '#protocols/kit/evidence/evidence-watch.ts';
-import type { Accountability, EvidenceKind } from '#protocols/kit/evidence/evidence.ts';
-import { type Signed, signedSchema } from '#protocols/kit/signatures/signed.ts';
-import { decryptionShareSchema } from '#protocols/kit/signatures/threshold.ts';
-import { doubleCheckpoint } from '#protocols/slots/evidence.ts';
-import { checkpointSchema } from '#protocols/slots/messages.ts';
+import * as agreement from '#protocols/shared/kit/agreement/evidence.ts';
+import { statementSchema as agreementSchema } from '#protocols/shared/kit/agreement/messages.ts';
+import { shortDigest } from '#protocols/shared/kit/encoding/digest.ts';
+import { withoutCertificates } from '#protocols/shared/kit/evidence/evidence-watch.ts';
+import type { Accountability, EvidenceKind } from '#protocols/shared/kit/evidence/evidence.ts';
+import { type Signed, signedSchema } from '#protocols/shared/kit/signatures/signed.ts';
+import { decryptionShareSchema } from '#protocols/shared/kit/signatures/threshold.ts';
+import { doubleCheckpoint } from '#protocols/shared/slots/evidence.ts';
+import { checkpointSchema } from '#protocols/shared/slots/messages.ts';
 import {
   broadcastSchema,
   positionOf,

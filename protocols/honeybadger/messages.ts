@@ -1,20 +1,20 @@
 /** The messages of HoneyBadger and their schemas. The paper's epoch is a slot here, and `n` is its number. */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/contract/client.ts';
-import { limits } from '#protocols/contract/limits.ts';
+import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
 import {
   agreementMessageSchemas,
   type AgreementMessage,
   type AgreementStatement,
-} from '#protocols/kit/agreement/messages.ts';
-import { digestSchema, sha256Hex } from '#protocols/kit/encoding/digest.ts';
-import { type Batch, batchSchema } from '#protocols/kit/requests/signed-batch.ts';
-import { type Signed, signedSchema } from '#protocols/kit/signatures/signed.ts';
+} from '#protocols/shared/kit/agreement/messages.ts';
+import { digestSchema, sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
+import { type Batch, batchSchema } from '#protocols/shared/kit/requests/signed-batch.ts';
+import { type Signed, signedSchema } from '#protocols/shared/kit/signatures/signed.ts';
 import {
   ciphertextSchema,
   decryptionShareSchema,
   type CiphertextLabel,
-} from '#protocols/kit/signatures/threshold.ts';
+} from '#protocols/shared/kit/signatures/threshold.ts';
 import {
   digestOf,
   sequenceSchema,
@@ -22,7 +22,7 @@ import {
   voters,
   type Checkpoint,
   type SlotMessage,
-} from '#protocols/slots/messages.ts';
+} from '#protocols/shared/slots/messages.ts';
 
 /** A batch as it travels: its ciphertext. An empty batch hides nothing, so it travels as it is. */
 export type Payload = string | Batch;

@@ -1,16 +1,20 @@
 /** One slot from its start to its execution: the batch, the common subset, and the decryption (HB-1, HB-4 to HB-10). */
-import type { SignedRequest } from '#protocols/contract/client.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { giveInput } from '#protocols/kit/agreement/agreement.ts';
-import { sayWithShare } from '#protocols/kit/signatures/aggregate.ts';
-import { type Batch, describeBatch, requestKey } from '#protocols/kit/requests/signed-batch.ts';
-import type { Signed } from '#protocols/kit/signatures/signed.ts';
-import { type CiphertextLabel, sharesNeeded } from '#protocols/kit/signatures/threshold.ts';
-import { checkpointIfDue } from '#protocols/slots/checkpoints.ts';
-import { forwardTo } from '#protocols/kit/requests/signed-requests.ts';
-import { executeSlot } from '#protocols/slots/execution.ts';
-import { digestOf } from '#protocols/slots/messages.ts';
-import { othersThan } from '#protocols/slots/state.ts';
+import type { SignedRequest } from '#protocols/shared/contract/client.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { giveInput } from '#protocols/shared/kit/agreement/agreement.ts';
+import { sayWithShare } from '#protocols/shared/kit/signatures/aggregate.ts';
+import {
+  type Batch,
+  describeBatch,
+  requestKey,
+} from '#protocols/shared/kit/requests/signed-batch.ts';
+import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
+import { type CiphertextLabel, sharesNeeded } from '#protocols/shared/kit/signatures/threshold.ts';
+import { checkpointIfDue } from '#protocols/shared/slots/checkpoints.ts';
+import { forwardTo } from '#protocols/shared/kit/requests/signed-requests.ts';
+import { executeSlot } from '#protocols/shared/slots/execution.ts';
+import { digestOf } from '#protocols/shared/slots/messages.ts';
+import { othersThan } from '#protocols/shared/slots/state.ts';
 import { broadcast } from './broadcast.ts';
 import { forgetExecuted, sendToFollowers } from './catching-up.ts';
 import { executedWrite } from './durable.ts';

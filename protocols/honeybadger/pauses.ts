@@ -2,10 +2,10 @@
  * HB-15, K11: one replica can make all others run a slot, and nobody can check beforehand that it has a command. So a
  * replica whose slots stay empty must pause before the others begin another one for it. A pause delays only these slots.
  */
-import { periodOf } from '#protocols/kit/answers.ts';
-import { requestKey } from '#protocols/kit/requests/signed-batch.ts';
+import { periodOf } from '#protocols/shared/kit/answers.ts';
+import { requestKey } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { type Badger, isBatch, proposerOf, type Slot } from './state.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 
 export const pauseTimer = 'pause';
 

@@ -1,12 +1,12 @@
 /** HoneyBadgerBFT as the registry knows it. */
-import { signedRequestSchema } from '#protocols/contract/client.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import type { Protocol } from '#protocols/contract/protocol.ts';
-import { faultsTolerated } from '#protocols/contract/quorum.ts';
-import { byzantineTerms, crashTerms, type Terms } from '#protocols/contract/terms.ts';
-import { seconds } from '#protocols/contract/words.ts';
-import { answersTimer } from '#protocols/kit/answers.ts';
-import { executedAbove } from '#protocols/slots/execution.ts';
+import { signedRequestSchema } from '#protocols/shared/contract/client.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Protocol } from '#protocols/shared/contract/protocol.ts';
+import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
+import { byzantineTerms, crashTerms, type Terms } from '#protocols/shared/contract/terms.ts';
+import { seconds } from '#protocols/shared/contract/words.ts';
+import { answersTimer } from '#protocols/shared/kit/answers.ts';
+import { executedAbove } from '#protocols/shared/slots/execution.ts';
 import { badgerEvents, type BadgerNote } from './events.ts';
 import { accountability } from './evidence.ts';
 import { type BadgerMessage, messageSchema } from './messages.ts';

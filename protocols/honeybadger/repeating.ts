@@ -3,13 +3,13 @@
  * progress asks the others to repeat what they have said. That is all that its timer does: no vote and no decision
  * depends on when it ends.
  */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import { repeatStatements } from '#protocols/kit/agreement/agreement.ts';
-import { mayAnswer, periodOf } from '#protocols/kit/answers.ts';
-import { awaitsCheckpoint, checkpointsAbove } from '#protocols/slots/checkpoints.ts';
-import { othersThan } from '#protocols/slots/state.ts';
-import { catchUp } from '#protocols/slots/transfer.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { repeatStatements } from '#protocols/shared/kit/agreement/agreement.ts';
+import { mayAnswer, periodOf } from '#protocols/shared/kit/answers.ts';
+import { awaitsCheckpoint, checkpointsAbove } from '#protocols/shared/slots/checkpoints.ts';
+import { othersThan } from '#protocols/shared/slots/state.ts';
+import { catchUp } from '#protocols/shared/slots/transfer.ts';
 import { advanceBroadcast, giveBatch, repeatVotes } from './broadcast.ts';
 import { sendExecuted } from './catching-up.ts';
 import { instanceOf, type Position, positionOf, type Status } from './messages.ts';

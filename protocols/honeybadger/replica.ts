@@ -1,21 +1,26 @@
 /** One HoneyBadger replica: passes each event to its handler and returns the effects. */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { ReplicaContext } from '#protocols/contract/protocol.ts';
-import type { JobResult, DurableState, Event, Replica } from '#protocols/contract/replica.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
+import type {
+  JobResult,
+  DurableState,
+  Event,
+  Replica,
+} from '#protocols/shared/contract/replica.ts';
 import {
   coinNameIn,
   onCoin,
   type Party,
   onAgreementMessage,
   repeatStatements,
-} from '#protocols/kit/agreement/agreement.ts';
-import { answersTimer } from '#protocols/kit/answers.ts';
-import { bytesOfBatch } from '#protocols/kit/requests/signed-batch.ts';
-import type { CiphertextLabel } from '#protocols/kit/signatures/threshold.ts';
-import { takeRequests } from '#protocols/slots/clients.ts';
-import { onSlotMessage, resumeSigning } from '#protocols/slots/replica.ts';
-import { type Ordering, othersThan, stopSigning } from '#protocols/slots/state.ts';
-import { updateTransfer } from '#protocols/slots/transfer.ts';
+} from '#protocols/shared/kit/agreement/agreement.ts';
+import { answersTimer } from '#protocols/shared/kit/answers.ts';
+import { bytesOfBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
+import type { CiphertextLabel } from '#protocols/shared/kit/signatures/threshold.ts';
+import { takeRequests } from '#protocols/shared/slots/clients.ts';
+import { onSlotMessage, resumeSigning } from '#protocols/shared/slots/replica.ts';
+import { type Ordering, othersThan, stopSigning } from '#protocols/shared/slots/state.ts';
+import { updateTransfer } from '#protocols/shared/slots/transfer.ts';
 import { onBroadcast, onFetchBatch, repeatVotes } from './broadcast.ts';
 import { forgetExecuted, inParts, onExecuted, onPeriodEnd } from './catching-up.ts';
 import { noAgreementsWrite, recover, slotPrefixes } from './durable.ts';

@@ -3,17 +3,21 @@
  * of BFT Protocols" (2016), Figures 1, 2 and 4. HB numbers are those of the README. A test can replace a rule and see
  * what breaks.
  */
-import type { SignedRequest } from '#protocols/contract/client.ts';
-import { ownerOf, type ReplicaId } from '#protocols/contract/ids.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import { byzantineQuorum, faultsTolerated } from '#protocols/contract/quorum.ts';
-import { sha256Hex } from '#protocols/kit/encoding/digest.ts';
-import { type Batch, bytesOfBatch, requestKey } from '#protocols/kit/requests/signed-batch.ts';
+import type { SignedRequest } from '#protocols/shared/contract/client.ts';
+import { ownerOf, type ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { byzantineQuorum, faultsTolerated } from '#protocols/shared/contract/quorum.ts';
+import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
+import {
+  type Batch,
+  bytesOfBatch,
+  requestKey,
+} from '#protocols/shared/kit/requests/signed-batch.ts';
 import type { Setting } from './setting.ts';
 import type { BadgerState, Proposal, Slot, ToldPart } from './state.ts';
 
-export * from '#protocols/kit/agreement/rules.ts';
-export * from '#protocols/slots/rules.ts';
+export * from '#protocols/shared/kit/agreement/rules.ts';
+export * from '#protocols/shared/slots/rules.ts';
 
 export type Rules = typeof import('./rules.ts');
 

@@ -1,8 +1,8 @@
 /** What all replicas of one cluster agree on beforehand. */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import type { Switch } from '#protocols/contract/switches.ts';
-import type { SlotSetting } from '#protocols/slots/setting.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Switch } from '#protocols/shared/contract/switches.ts';
+import type { SlotSetting } from '#protocols/shared/slots/setting.ts';
 
 export const realCoins: Switch = {
   name: 'real-coins',

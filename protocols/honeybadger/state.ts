@@ -1,12 +1,16 @@
 /** The state of one HoneyBadger replica, as plain data. Handlers change it; checkers and screens read it. */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { Effect } from '#protocols/contract/replica.ts';
-import { type Agreement, newAgreement, type Party } from '#protocols/kit/agreement/agreement.ts';
-import type { Batch } from '#protocols/kit/requests/signed-batch.ts';
-import type { Signed } from '#protocols/kit/signatures/signed.ts';
-import type { CiphertextLabel } from '#protocols/kit/signatures/threshold.ts';
-import { weakQuorumOf } from '#protocols/slots/setting.ts';
-import { type SlotsCore, initialSlotState, type SlotState } from '#protocols/slots/state.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Effect } from '#protocols/shared/contract/replica.ts';
+import {
+  type Agreement,
+  newAgreement,
+  type Party,
+} from '#protocols/shared/kit/agreement/agreement.ts';
+import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
+import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
+import type { CiphertextLabel } from '#protocols/shared/kit/signatures/threshold.ts';
+import { weakQuorumOf } from '#protocols/shared/slots/setting.ts';
+import { type SlotsCore, initialSlotState, type SlotState } from '#protocols/shared/slots/state.ts';
 import type { BadgerNote } from './events.ts';
 import {
   instanceOf,

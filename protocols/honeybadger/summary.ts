@@ -1,8 +1,8 @@
 /** What screens show of HoneyBadger, and how its messages are counted. */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/contract/client.ts';
-import type { Counts, CountSorter, MessageCounts } from '#protocols/contract/counts.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
+import { integerSchema } from '#protocols/shared/contract/client.ts';
+import type { Counts, CountSorter, MessageCounts } from '#protocols/shared/contract/counts.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import {
   logTailMax,
   shortDigestSchema,
@@ -13,11 +13,11 @@ import {
   type ReplicaSummary,
   batchSummarySchema,
   summarizeBatch,
-} from '#protocols/contract/summary.ts';
-import { shortDigest } from '#protocols/kit/encoding/digest.ts';
-import { historyOf } from '#protocols/slots/execution.ts';
-import { voters } from '#protocols/slots/messages.ts';
-import { summarizeSlotMessage } from '#protocols/slots/summary.ts';
+} from '#protocols/shared/contract/summary.ts';
+import { shortDigest } from '#protocols/shared/kit/encoding/digest.ts';
+import { historyOf } from '#protocols/shared/slots/execution.ts';
+import { voters } from '#protocols/shared/slots/messages.ts';
+import { summarizeSlotMessage } from '#protocols/shared/slots/summary.ts';
 import { type BadgerMessage, isSealed, positionOf } from './messages.ts';
 import type { BadgerState, Proposal } from './state.ts';
 

@@ -1,6 +1,6 @@
 /** How a replica that fell behind catches up: by the blocks that it lacks, or by a whole state. */
-import { hasHadEnough, mayAnswer, sendAnswer } from '#protocols/kit/answers.ts';
-import { listBytesMax } from '#protocols/kit/requests/batches.ts';
+import { hasHadEnough, mayAnswer, sendAnswer } from '#protocols/shared/kit/answers.ts';
+import { listBytesMax } from '#protocols/shared/kit/requests/batches.ts';
 import {
   beginDownload,
   downloaded,
@@ -9,10 +9,10 @@ import {
   nextWanted,
   type Pieces,
   takePiece,
-} from '#protocols/kit/certified-state.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import { statementBytesMax, bytesOfBatch } from '#protocols/kit/requests/signed-batch.ts';
+} from '#protocols/shared/kit/certified-state.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { statementBytesMax, bytesOfBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { digestOf, type Node, saidIn } from './certificates.ts';
 import { makeStable, keepDigest } from './execution.ts';
 import { installWrites } from './durable.ts';

@@ -4,19 +4,19 @@ import {
   isBitmap,
   namedBy,
   sayWithShare,
-} from '#protocols/kit/signatures/aggregate.ts';
-import { digester, sha256Hex } from '#protocols/kit/encoding/digest.ts';
-import type { Writer } from '#protocols/kit/encoding/binary.ts';
-import { integerBlock, writeHex } from '#protocols/kit/encoding/binary-blocks.ts';
+} from '#protocols/shared/kit/signatures/aggregate.ts';
+import { digester, sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
+import type { Writer } from '#protocols/shared/kit/encoding/binary.ts';
+import { integerBlock, writeHex } from '#protocols/shared/kit/encoding/binary-blocks.ts';
 import type {
   DecisionCertificate as Statements,
   SlotDigest,
   VerificationContext,
-} from '#protocols/kit/evidence/evidence.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { byzantineQuorum } from '#protocols/contract/quorum.ts';
-import { writeBatch } from '#protocols/kit/requests/signed-batch.ts';
-import { toBeSigned, sayTheSame, type Signed } from '#protocols/kit/signatures/signed.ts';
+} from '#protocols/shared/kit/evidence/evidence.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { byzantineQuorum } from '#protocols/shared/contract/quorum.ts';
+import { writeBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
+import { toBeSigned, sayTheSame, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import type {
   Block,
   Certificate,

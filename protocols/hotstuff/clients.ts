@@ -1,12 +1,12 @@
 /** The pool: clients' requests, which every replica keeps until they are executed (C17, C18, H8). */
-import type { ClientMessage, SignedRequest } from '#protocols/contract/client.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { RequestOutcome } from '#protocols/contract/sessions.ts';
-import { firstBatch, type Batch } from '#protocols/kit/requests/signed-batch.ts';
+import type { ClientMessage, SignedRequest } from '#protocols/shared/contract/client.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { RequestOutcome } from '#protocols/shared/contract/sessions.ts';
+import { firstBatch, type Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { leaderOf } from './rules.ts';
 import { beginningOf, type HotStuff, note, othersThan } from './state.ts';
 import type { Node } from './certificates.ts';
-import { hasClientSignature, forwardTo } from '#protocols/kit/requests/signed-requests.ts';
+import { hasClientSignature, forwardTo } from '#protocols/shared/kit/requests/signed-requests.ts';
 
 /**
  * Keeps the requests of its own clients, and forwards new ones to all, since any later leader may have to propose them.

@@ -7,11 +7,11 @@
  * - `block/<16 digits of the height>/<digest>`: each accepted block above it. These blocks show what is committed.
  */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/contract/client.ts';
-import { readAs, readAt, readBack } from '#protocols/kit/damage.ts';
-import { digestSchema } from '#protocols/kit/encoding/digest.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import type { DurableState, Json, Write } from '#protocols/contract/replica.ts';
+import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { readAs, readAt, readBack } from '#protocols/shared/kit/damage.ts';
+import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { DurableState, Json, Write } from '#protocols/shared/contract/replica.ts';
 import {
   blockSchema,
   certificateSchema,

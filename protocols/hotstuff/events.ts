@@ -14,7 +14,7 @@ import {
   textField,
   type NoteOf,
   type ReasonOf,
-} from '#protocols/contract/events.ts';
+} from '#protocols/shared/contract/events.ts';
 import { reasons } from './reasons.ts';
 
 const events = {

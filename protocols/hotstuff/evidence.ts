@@ -1,7 +1,7 @@
 /** What the signed statements of HotStuff prove against their signers, and who lied after a fork. */
 import * as v from 'valibot';
-import { sharedSchema, shownSchema } from '#protocols/kit/signatures/aggregate.ts';
-import { StatementWatch, type WatchRules } from '#protocols/kit/evidence/evidence-watch.ts';
+import { sharedSchema, shownSchema } from '#protocols/shared/kit/signatures/aggregate.ts';
+import { StatementWatch, type WatchRules } from '#protocols/shared/kit/evidence/evidence-watch.ts';
 import {
   prove,
   twoByOneSigner,
@@ -10,8 +10,8 @@ import {
   type EvidenceKind,
   type ForkVerdict,
   type VerificationContext,
-} from '#protocols/kit/evidence/evidence.ts';
-import { sayTheSame, type Signed, signedSchema } from '#protocols/kit/signatures/signed.ts';
+} from '#protocols/shared/kit/evidence/evidence.ts';
+import { sayTheSame, type Signed, signedSchema } from '#protocols/shared/kit/signatures/signed.ts';
 import {
   type HotStuffStatement,
   proposalSchema,
@@ -30,12 +30,12 @@ import {
   voteOf,
   certificateProblem,
 } from './certificates.ts';
-import { faultsTolerated } from '#protocols/contract/quorum.ts';
+import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
 import { treeOf } from './summary.ts';
-import { shortDigest as short } from '#protocols/kit/encoding/digest.ts';
+import { shortDigest as short } from '#protocols/shared/kit/encoding/digest.ts';
 
 // The kinds of evidence, each with the reason why no honest replica can produce it. E numbers are those of
-// `../byzantine/README.md`. Silence, slowness, order and unsigned messages never convict. A vote and a timeout of one
+// `../shared/byzantine/README.md`. Silence, slowness, order and unsigned messages never convict. A vote and a timeout of one
 // view are honest in one order only, but nobody can prove the order.
 
 type Part = Signed<HotStuffStatement>;

@@ -1,6 +1,6 @@
 /** Executes committed blocks, and takes checkpoints of the resulting state. */
-import { limits } from '#protocols/contract/limits.ts';
-import type { ExecutedSlot } from '#protocols/contract/protocol.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { ExecutedSlot } from '#protocols/shared/contract/protocol.ts';
 import { stableWrites, stoppedWrite } from './durable.ts';
 import type { Certificate, Checkpoint } from './messages.ts';
 import {
@@ -12,9 +12,9 @@ import {
 } from './state.ts';
 import { ancestorAt, pathFrom, type Node } from './certificates.ts';
 import { snapshotOf } from './setting.ts';
-import type { Batch } from '#protocols/kit/requests/signed-batch.ts';
+import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { answer } from './clients.ts';
-import { applyRequest } from '#protocols/kit/requests/signed-requests.ts';
+import { applyRequest } from '#protocols/shared/kit/requests/signed-requests.ts';
 
 // Executed blocks, as two replicas can compare them: a block's digest covers its parent's, and so all below it (C1).
 

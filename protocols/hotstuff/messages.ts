@@ -4,13 +4,13 @@ import {
   type Aggregate,
   aggregateSchema,
   sharedSchema,
-} from '#protocols/kit/signatures/aggregate.ts';
-import { integerSchema, replicaIdSchema } from '#protocols/contract/client.ts';
-import { digestSchema } from '#protocols/kit/encoding/digest.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import { type Batch, batchSchema } from '#protocols/kit/requests/signed-batch.ts';
-import { type Signed, signedSchema } from '#protocols/kit/signatures/signed.ts';
+} from '#protocols/shared/kit/signatures/aggregate.ts';
+import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { type Batch, batchSchema } from '#protocols/shared/kit/requests/signed-batch.ts';
+import { type Signed, signedSchema } from '#protocols/shared/kit/signatures/signed.ts';
 
 // The messages of HotStuff. Votes and timeouts are signed by replicas, and so is the digest of a proposed block; a
 // certificate holds the votes that make it. Unsigned messages carry their own proof.

@@ -1,9 +1,9 @@
 /** How a block is ordered: proposed, voted for, certified, committed and executed. */
-import type { Aggregate } from '#protocols/kit/signatures/aggregate.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { Relevance } from '#protocols/contract/protocol.ts';
-import type { JobResult } from '#protocols/contract/replica.ts';
-import { toBeSigned, sayTheSame, type Signed } from '#protocols/kit/signatures/signed.ts';
+import type { Aggregate } from '#protocols/shared/kit/signatures/aggregate.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Relevance } from '#protocols/shared/contract/protocol.ts';
+import type { JobResult } from '#protocols/shared/contract/replica.ts';
+import { toBeSigned, sayTheSame, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import {
   countTogether,
   decidedBy,

@@ -1,10 +1,10 @@
 /** When views begin and end. */
-import { answersTimer, mayAnswer } from '#protocols/kit/answers.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { patienceAfter } from '#protocols/kit/certified-state.ts';
-import type { Outage } from '#protocols/contract/outage.ts';
-import type { Ticks } from '#protocols/contract/replica.ts';
-import { toBeSigned } from '#protocols/kit/signatures/signed.ts';
+import { answersTimer, mayAnswer } from '#protocols/shared/kit/answers.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { patienceAfter } from '#protocols/shared/kit/certified-state.ts';
+import type { Outage } from '#protocols/shared/contract/outage.ts';
+import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import { toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
 import { type Chain, countableVote } from './certificates.ts';
 import { leaderKnown, learnSync, learnTimeouts, onVote } from './ordering.ts';
 import { forwardAgain, hasWaiting } from './clients.ts';

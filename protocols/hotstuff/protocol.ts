@@ -2,13 +2,17 @@
 import * as basicRules from './basic.ts';
 import * as chainedRules from './chained.ts';
 import * as jolteonRules from './jolteon.ts';
-import { signedRequestSchema } from '#protocols/contract/client.ts';
-import type { Counts } from '#protocols/contract/counts.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import type { Protocol } from '#protocols/contract/protocol.ts';
-import { byzantineTerms, type LetterMeaning, type Terms } from '#protocols/contract/terms.ts';
-import { seconds } from '#protocols/contract/words.ts';
-import { byzantineQuorum, faultsTolerated } from '#protocols/contract/quorum.ts';
+import { signedRequestSchema } from '#protocols/shared/contract/client.ts';
+import type { Counts } from '#protocols/shared/contract/counts.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Protocol } from '#protocols/shared/contract/protocol.ts';
+import {
+  byzantineTerms,
+  type LetterMeaning,
+  type Terms,
+} from '#protocols/shared/contract/terms.ts';
+import { seconds } from '#protocols/shared/contract/words.ts';
+import { byzantineQuorum, faultsTolerated } from '#protocols/shared/contract/quorum.ts';
 import { executedAbove } from './execution.ts';
 import { hotStuffEvents, type HotStuffNote } from './events.ts';
 import { accountabilityOf } from './evidence.ts';

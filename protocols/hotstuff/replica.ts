@@ -1,6 +1,6 @@
 /** One HotStuff replica: hands each event to its handler and returns the effects. */
-import type { ReplicaContext } from '#protocols/contract/protocol.ts';
-import type { DurableState, Event, Replica } from '#protocols/contract/replica.ts';
+import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
+import type { DurableState, Event, Replica } from '#protocols/shared/contract/replica.ts';
 import {
   addBlock,
   learnCertificate,

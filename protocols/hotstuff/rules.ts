@@ -3,13 +3,13 @@
  * and when a view ends. H numbers are those of basic HotStuff, C numbers those of chained HotStuff in this folder's
  * README. What a replica votes for, locks and commits is in `chained.ts`, `jolteon.ts` and `basic.ts`.
  */
-import type { ClientRequest } from '#protocols/contract/client.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import { faultsTolerated } from '#protocols/contract/quorum.ts';
-import type { Service } from '#protocols/contract/service.ts';
-import type { RequestOutcome } from '#protocols/contract/sessions.ts';
-import type { Signed } from '#protocols/kit/signatures/signed.ts';
+import type { ClientRequest } from '#protocols/shared/contract/client.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
+import type { Service } from '#protocols/shared/contract/service.ts';
+import type { RequestOutcome } from '#protocols/shared/contract/sessions.ts';
+import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import {
   agreedIn,
   isCountable,
@@ -357,7 +357,7 @@ export function isVouchedFor(
   return stateDigest(pieceDigests) === digest;
 }
 
-export { isPiece } from '#protocols/kit/certified-state.ts';
+export { isPiece } from '#protocols/shared/kit/certified-state.ts';
 
 /**
  * C14: from which height on blocks are kept, never above the committed one. K below the stable checkpoint, so that a

@@ -1,16 +1,16 @@
 /** What all replicas of one cluster agree on beforehand, and the arithmetic that follows from it. */
-import type { ScriptWorld } from '#protocols/checking/schedule.ts';
-import { byzantineQuorum, faultsTolerated } from '#protocols/contract/quorum.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { Switch } from '#protocols/contract/switches.ts';
+import type { ScriptWorld } from '#protocols/shared/checking/schedule.ts';
+import { byzantineQuorum, faultsTolerated } from '#protocols/shared/contract/quorum.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Switch } from '#protocols/shared/contract/switches.ts';
 import type { Rotation } from './chained.ts';
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/contract/client.ts';
-import { cutIntoPieces, type Pieces, withDigests } from '#protocols/kit/certified-state.ts';
-import { digestSchema, sha256Hex } from '#protocols/kit/encoding/digest.ts';
-import { serviceCheckpointSchema, type Service } from '#protocols/contract/service.ts';
-import { parseSlices } from '#protocols/kit/encoding/slices.ts';
+import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { cutIntoPieces, type Pieces, withDigests } from '#protocols/shared/kit/certified-state.ts';
+import { digestSchema, sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
+import { serviceCheckpointSchema, type Service } from '#protocols/shared/contract/service.ts';
+import { parseSlices } from '#protocols/shared/kit/encoding/slices.ts';
 import type { Node } from './certificates.ts';
 
 // What an epoch of HotStuff may turn on: who leads which view (C28), and the form of certificates.

@@ -1,11 +1,11 @@
 /** The state of one HotStuff replica: its blocks, its votes, and the requests that wait. */
-import type { Answered } from '#protocols/kit/answers.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { Download } from '#protocols/kit/certified-state.ts';
-import { RequestPool } from '#protocols/kit/requests/request-pool.ts';
-import type { ReplicaContext } from '#protocols/contract/protocol.ts';
-import type { Effect } from '#protocols/contract/replica.ts';
-import type { Signed } from '#protocols/kit/signatures/signed.ts';
+import type { Answered } from '#protocols/shared/kit/answers.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Download } from '#protocols/shared/kit/certified-state.ts';
+import { RequestPool } from '#protocols/shared/kit/requests/request-pool.ts';
+import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
+import type { Effect } from '#protocols/shared/contract/replica.ts';
+import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { type Node, genesisNode, signersOf, genesisCertificate } from './certificates.ts';
 import type { Snapshot, Setting } from './setting.ts';
 import type { HotStuffNote } from './events.ts';

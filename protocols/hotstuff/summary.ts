@@ -1,17 +1,17 @@
 /** What screens show of HotStuff, and what its messages are counted as. */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/contract/client.ts';
+import { integerSchema } from '#protocols/shared/contract/client.ts';
 import type {
   MessageCounts,
   CountedKind,
   CountFormula,
   Counts,
   CountSorter,
-} from '#protocols/contract/counts.ts';
-import { shortDigest } from '#protocols/kit/encoding/digest.ts';
-import { Deduplicator } from '#protocols/kit/collections/deduplicator.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { Signed } from '#protocols/kit/signatures/signed.ts';
+} from '#protocols/shared/contract/counts.ts';
+import { shortDigest } from '#protocols/shared/kit/encoding/digest.ts';
+import { Deduplicator } from '#protocols/shared/kit/collections/deduplicator.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import {
   type EntrySummary,
   type Frozen,
@@ -23,7 +23,7 @@ import {
   writerOf,
   batchSummarySchema,
   summarizeBatch,
-} from '#protocols/contract/summary.ts';
+} from '#protocols/shared/contract/summary.ts';
 import { signersOf, type Node } from './certificates.ts';
 import type { Certificate, HotStuffMessage, Timeout, Vote } from './messages.ts';
 import { isLaterPhase, leaderOf } from './rules.ts';

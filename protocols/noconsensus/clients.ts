@@ -1,8 +1,8 @@
 /** The replica that gets a request reads and writes for its client. Dynamo calls it the coordinator. */
-import type { Result, StampedRequest } from '#protocols/contract/client.ts';
-import { executionOf } from '#protocols/contract/commands.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { limits } from '#protocols/contract/limits.ts';
+import type { Result, StampedRequest } from '#protocols/shared/contract/client.ts';
+import { executionOf } from '#protocols/shared/contract/commands.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
 import { merge } from './merging.ts';
 import type { MessageOf, Version } from './messages.ts';
 import { ancestorsAfter, compareStamps, hasRoomForClient } from './rules.ts';

@@ -1,7 +1,7 @@
 /** The disk has one record for each key: its version. */
-import { clientId, type MemberId, memberIdLength } from '#protocols/contract/ids.ts';
-import type { DurableState, Write } from '#protocols/contract/replica.ts';
-import { sha256Hex } from '#protocols/kit/encoding/digest.ts';
+import { clientId, type MemberId, memberIdLength } from '#protocols/shared/contract/ids.ts';
+import type { DurableState, Write } from '#protocols/shared/contract/replica.ts';
+import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import type { Version } from './messages.ts';
 import type { StoreStep } from './state.ts';
 import { setVersion } from './versions.ts';

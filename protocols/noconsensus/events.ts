@@ -8,8 +8,8 @@ import {
   number,
   replica,
   textField,
-} from '#protocols/contract/events.ts';
-import { seconds } from '#protocols/contract/words.ts';
+} from '#protocols/shared/contract/events.ts';
+import { seconds } from '#protocols/shared/contract/words.ts';
 
 /** By how many ms one stamp is higher than another. */
 const lead: Field<number> = {

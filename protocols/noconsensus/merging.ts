@@ -1,7 +1,7 @@
 /** How a version gets into the store, whether it comes from a client, a write or a repair. */
-import { shortCommand, shortenCommand } from '#protocols/contract/command-text.ts';
-import type { StoreCommand } from '#protocols/contract/commands.ts';
-import { ownerOf } from '#protocols/contract/ids.ts';
+import { shortCommand, shortenCommand } from '#protocols/shared/contract/command-text.ts';
+import type { StoreCommand } from '#protocols/shared/contract/commands.ts';
+import { ownerOf } from '#protocols/shared/contract/ids.ts';
 import { isInherited, versionWrite } from './durable.ts';
 import type { Version } from './messages.ts';
 import { bytesOf, compareStamps, isUnseen, mergedBytesMax } from './rules.ts';

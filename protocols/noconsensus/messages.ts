@@ -1,9 +1,9 @@
 /** The messages between replicas, with the schemas that check them. */
 import * as v from 'valibot';
-import { clientIdSchema, integerSchema } from '#protocols/contract/client.ts';
-import { keyField, valueField } from '#protocols/contract/commands.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import type { Frozen } from '#protocols/contract/summary.ts';
+import { clientIdSchema, integerSchema } from '#protocols/shared/contract/client.ts';
+import { keyField, valueField } from '#protocols/shared/contract/commands.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Frozen } from '#protocols/shared/contract/summary.ts';
 
 /** The parts into which a repair divides the keys (NC7). */
 export const bucketCount = 16;

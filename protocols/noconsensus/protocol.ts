@@ -1,8 +1,8 @@
 /** The store without consensus as the registry knows it. */
-import { stampedRequestSchema } from '#protocols/contract/client.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import type { Protocol } from '#protocols/contract/protocol.ts';
-import { crashTerms, type SizeView, type Terms } from '#protocols/contract/terms.ts';
+import { stampedRequestSchema } from '#protocols/shared/contract/client.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Protocol } from '#protocols/shared/contract/protocol.ts';
+import { crashTerms, type SizeView, type Terms } from '#protocols/shared/contract/terms.ts';
 import { storeEvents, type StoreNote } from './events.ts';
 import { messageSchema, type StoreMessage } from './messages.ts';
 import { createReplica } from './replica.ts';

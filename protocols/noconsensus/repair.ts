@@ -1,7 +1,7 @@
 /** Repair: two replicas compare digests, and exchange the versions of a bucket that differs. Dynamo: anti-entropy. */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import { bytesOfText, cutIntoBatches } from '#protocols/kit/requests/batches.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { bytesOfText, cutIntoBatches } from '#protocols/shared/kit/requests/batches.ts';
 import { merge } from './merging.ts';
 import { bucketCount, type MessageOf, type Version } from './messages.ts';
 import { heartbeatTimer, send, type StoreStep } from './state.ts';

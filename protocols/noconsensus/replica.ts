@@ -1,8 +1,8 @@
 /** One replica: hands each event to its handler. */
-import { isStamped } from '#protocols/contract/client.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { ReplicaContext } from '#protocols/contract/protocol.ts';
-import type { Event, Replica } from '#protocols/contract/replica.ts';
+import { isStamped } from '#protocols/shared/contract/client.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
+import type { Event, Replica } from '#protocols/shared/contract/replica.ts';
 import { onFound, onRead, onRequest, onWrite, onWritten } from './clients.ts';
 import { recover } from './durable.ts';
 import type { StoreNote } from './events.ts';

@@ -1,7 +1,7 @@
 /** The rules that make the stores equal in the end. None of them puts commands into one order. */
-import { limits } from '#protocols/contract/limits.ts';
-import { majority } from '#protocols/contract/quorum.ts';
-import type { Switch } from '#protocols/contract/switches.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { majority } from '#protocols/shared/contract/quorum.ts';
+import type { Switch } from '#protocols/shared/contract/switches.ts';
 import { ancestorsMax, type Stamp, type Version } from './messages.ts';
 
 export const majorities: Switch = {

@@ -1,8 +1,8 @@
 /** The state of one replica, and the step that its handlers share. */
-import type { Result, StampedRequest } from '#protocols/contract/client.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { ReplicaContext } from '#protocols/contract/protocol.ts';
-import type { Effect } from '#protocols/contract/replica.ts';
+import type { Result, StampedRequest } from '#protocols/shared/contract/client.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
+import type { Effect } from '#protocols/shared/contract/replica.ts';
 import type { StoreNote } from './events.ts';
 import type { StoreMessage, Version } from './messages.ts';
 import { quorumOf, type Rules } from './rules.ts';

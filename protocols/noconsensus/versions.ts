@@ -1,5 +1,5 @@
 /** The versions that one replica holds, in buckets with a digest each (NC1, NC7). */
-import { sha256Hex } from '#protocols/kit/encoding/digest.ts';
+import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import { bucketCount, type Version } from './messages.ts';
 import { bytesOf, compareStamps } from './rules.ts';
 

@@ -1,6 +1,6 @@
 /** What goes into a Raft file, and what comes out: plain data. Replicas are numbers from 1, as in `api.d.ts`. */
-import type { DurableState, Json, Write } from '#protocols/contract/replica.ts';
-import type { FileFailure } from '#protocols/contract/sandbox.ts';
+import type { DurableState, Json, Write } from '#protocols/shared/contract/replica.ts';
+import type { FileFailure } from '#protocols/shared/contract/sandbox.ts';
 import type { OwnEntry, OwnMessage } from './messages.ts';
 
 /** What a life of a file begins with. */

@@ -1,13 +1,13 @@
 /** Runs a Raft file in the sandbox, one call at a time, and checks all that it does against `api.d.ts`. */
 import * as v from 'valibot';
-import { limits } from '#protocols/contract/limits.ts';
-import type { Json, Write } from '#protocols/contract/replica.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Json, Write } from '#protocols/shared/contract/replica.ts';
 import {
   type CompiledFile,
   FileError,
   type FileLife,
   type Sandbox,
-} from '#protocols/contract/sandbox.ts';
+} from '#protocols/shared/contract/sandbox.ts';
 import type {
   DiskChange,
   FileAction,

@@ -1,7 +1,7 @@
 /** The messages of students' files. They are fixed, because checkers read them and different files must work together. */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/contract/client.ts';
-import { limits } from '#protocols/contract/limits.ts';
+import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
 
 /** A client's request as JSON. Escapes can make each character of its key and its two values six times as long. */
 const commandCharactersMax = 6 * (limits.keyCharactersMax + 2 * limits.valueCharactersMax) + 1_024;

@@ -2,7 +2,7 @@
  * A file's disk as the host's records. `log.length` and `log.1`, `log.2` … hold the log, so an append writes little.
  * `field.NAME` holds any other field in a list, which is empty for `undefined`.
  */
-import type { DurableState, Json, Write } from '#protocols/contract/replica.ts';
+import type { DurableState, Json, Write } from '#protocols/shared/contract/replica.ts';
 import type { OwnEntry } from './messages.ts';
 
 const fieldPrefix = 'field.';

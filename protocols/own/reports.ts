@@ -1,7 +1,7 @@
 /** Reads what the runtime says from inside the sandbox. The file can forge all of it, so a schema checks every part. */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/contract/client.ts';
-import type { Json } from '#protocols/contract/replica.ts';
+import { integerSchema } from '#protocols/shared/contract/client.ts';
+import type { Json } from '#protocols/shared/contract/replica.ts';
 import { ownCommandSchema, ownEntrySchema, ownMessageSchema } from './messages.ts';
 
 const name = v.pipe(v.string(), v.regex(/^[\w$][\w$ .:/-]{0,31}$/));

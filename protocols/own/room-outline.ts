@@ -1,8 +1,8 @@
 /** The outline of `own` in a room: each summary also has the rule that its replica has broken. Everybody loads it. */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/contract/client.ts';
-import type { ProtocolOutline } from '#protocols/contract/protocol.ts';
-import { placesSchema } from '#protocols/contract/summary.ts';
+import { integerSchema } from '#protocols/shared/contract/client.ts';
+import type { ProtocolOutline } from '#protocols/shared/contract/protocol.ts';
+import { placesSchema } from '#protocols/shared/contract/summary.ts';
 import type { OwnMessage } from './messages.ts';
 import { ownOutline, type OwnNote } from './protocol.ts';
 import type { OwnState } from './state.ts';

@@ -1,7 +1,7 @@
 /** A student's file as a room and a replay run it: under an audit, and with a `step` that never throws for the file. */
-import type { ReplicaContext } from '#protocols/contract/protocol.ts';
-import type { Effect, Event, Replica } from '#protocols/contract/replica.ts';
-import { FileError, type FileFailure, type Sandbox } from '#protocols/contract/sandbox.ts';
+import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
+import type { Effect, Event, Replica } from '#protocols/shared/contract/replica.ts';
+import { FileError, type FileFailure, type Sandbox } from '#protocols/shared/contract/sandbox.ts';
 import { OwnReplica } from './adapter.ts';
 import { Audit } from './audit.ts';
 import { compileRaft } from './file.ts';

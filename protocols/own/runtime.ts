@@ -1,5 +1,5 @@
 /** The code that gives a Raft file the API of `api.d.ts`, inside the sandbox. `file.ts` checks all that it says. */
-import type { FileRuntime } from '#protocols/contract/sandbox.ts';
+import type { FileRuntime } from '#protocols/shared/contract/sandbox.ts';
 
 /**
  * Each use of the API goes to the host at once, so that a wrong one ends at its line. After each call the host sends the

@@ -5,7 +5,7 @@
  * An acceptor remembers two things for each slot: the highest ballot that it has promised, and its last vote. Both are
  * on the disk before anybody hears of them (§2.5, K2).
  */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { exchangeDecisions, mayReport } from './catching-up.ts';
 import { persist, promiseWrite, voteWrite } from './durable.ts';
 import { acceptedFor, noop, voteFor, type Message, type Vote } from './messages.ts';

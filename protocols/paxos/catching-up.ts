@@ -1,12 +1,16 @@
 /** A replica that lacks decisions fetches them: as votes, or as a snapshot if the other has forgotten those. */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import { mayGive, periodOf } from '#protocols/kit/answers.ts';
-import { listBytesMax } from '#protocols/kit/requests/batches.ts';
-import { baseDuringTransfers, mayServeEntries, servePiece } from '#protocols/log/transfers.ts';
-import { latestConfiguration } from '#protocols/log/log.ts';
-import { collect } from '#protocols/log/pieces.ts';
-import { restore as restoreService } from '#protocols/log/snapshots.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { mayGive, periodOf } from '#protocols/shared/kit/answers.ts';
+import { listBytesMax } from '#protocols/shared/kit/requests/batches.ts';
+import {
+  baseDuringTransfers,
+  mayServeEntries,
+  servePiece,
+} from '#protocols/shared/log/transfers.ts';
+import { latestConfiguration } from '#protocols/shared/log/log.ts';
+import { collect } from '#protocols/shared/log/pieces.ts';
+import { restore as restoreService } from '#protocols/shared/log/snapshots.ts';
 import { persistSnapshot } from './durable.ts';
 import { endProposals, forgetVotes, learn } from './execution.ts';
 import { stepDown } from './multi/leader.ts';

@@ -3,13 +3,13 @@
  * compete for slots, the fastest would win them all, so the winners also propose for the losers (SP10). None of this is
  * in the papers.
  */
-import type { ClientRequest } from '#protocols/contract/client.ts';
-import { ownerOf, type ReplicaId } from '#protocols/contract/ids.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import { listBytesMax, requestBytes } from '#protocols/kit/requests/batches.ts';
-import { requestKey } from '#protocols/kit/requests/signed-batch.ts';
-import { isSame } from '#protocols/kit/same.ts';
-import { refuseRequests } from '#protocols/log/requests.ts';
+import type { ClientRequest } from '#protocols/shared/contract/client.ts';
+import { ownerOf, type ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { listBytesMax, requestBytes } from '#protocols/shared/kit/requests/batches.ts';
+import { requestKey } from '#protocols/shared/kit/requests/signed-batch.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import { refuseRequests } from '#protocols/shared/log/requests.ts';
 import type { Message, Value } from './messages.ts';
 import {
   armTimer,

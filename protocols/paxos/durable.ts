@@ -3,11 +3,11 @@
  * Up to the slot in `decided`, the votes have the chosen values.
  */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/contract/client.ts';
-import type { DurableState, Json, Write } from '#protocols/contract/replica.ts';
-import { damage, readAs, readAt, readBack } from '#protocols/kit/damage.ts';
-import { slicesOf } from '#protocols/kit/encoding/slices.ts';
-import { numbered, padded } from '#protocols/log/durable.ts';
+import { integerSchema } from '#protocols/shared/contract/client.ts';
+import type { DurableState, Json, Write } from '#protocols/shared/contract/replica.ts';
+import { damage, readAs, readAt, readBack } from '#protocols/shared/kit/damage.ts';
+import { slicesOf } from '#protocols/shared/kit/encoding/slices.ts';
+import { numbered, padded } from '#protocols/shared/log/durable.ts';
 import { restoreSnapshot } from './catching-up.ts';
 import { executeSlot } from './execution.ts';
 import { countSchema, noop, voteFor, voteSchema, type Vote } from './messages.ts';

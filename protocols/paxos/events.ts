@@ -10,8 +10,8 @@ import {
   optional,
   replica,
   type NoteOf,
-} from '#protocols/contract/events.ts';
-import { logEvents } from '#protocols/log/events.ts';
+} from '#protocols/shared/contract/events.ts';
+import { logEvents } from '#protocols/shared/log/events.ts';
 import { reasons } from './reasons.ts';
 
 const ballot = { slot: number, ballot: number };

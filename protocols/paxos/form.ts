@@ -1,5 +1,5 @@
 /** What a form of Paxos consists of; and the first form, single-decree Paxos. `multi/form.ts` has the other two. */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { onAccept, onPrepare } from './acceptor.ts';
 import { onPollTimeout } from './catching-up.ts';
 import type { PaxosMessage } from './messages.ts';

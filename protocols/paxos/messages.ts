@@ -1,19 +1,19 @@
 /** The messages of all three forms. Each type follows from the schema that checks it. */
 import * as v from 'valibot';
-import { clientRequestSchema, integerSchema as int } from '#protocols/contract/client.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import type { Frozen } from '#protocols/contract/summary.ts';
-import { requestBytes } from '#protocols/kit/requests/batches.ts';
-import type { Codec } from '#protocols/kit/encoding/binary.ts';
+import { clientRequestSchema, integerSchema as int } from '#protocols/shared/contract/client.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Frozen } from '#protocols/shared/contract/summary.ts';
+import { requestBytes } from '#protocols/shared/kit/requests/batches.ts';
+import type { Codec } from '#protocols/shared/kit/encoding/binary.ts';
 import {
   constant,
   integerBlock,
   listBlock,
   recordBlock,
   variant,
-} from '#protocols/kit/encoding/binary-blocks.ts';
-import { forClientsSchemas, requestCodec } from '#protocols/log/messages.ts';
-import { pieceFields } from '#protocols/log/pieces.ts';
+} from '#protocols/shared/kit/encoding/binary-blocks.ts';
+import { forClientsSchemas, requestCodec } from '#protocols/shared/log/messages.ts';
+import { pieceFields } from '#protocols/shared/log/pieces.ts';
 
 /** The count is checked before the items: a list of a million must not cost a million checks. */
 const listOf = <T>(item: v.GenericSchema<unknown, T>, countMax: number) =>

@@ -2,7 +2,7 @@
  * The promises that a proposer collects in phase 1. The paper's promise is one message that tells all. Ours leaves out
  * the slots that its acceptor knows to be decided (MP3), and comes in pieces if it is large (MP2).
  */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { fetchUpTo } from './catching-up.ts';
 import type { Message, Vote } from './messages.ts';
 import type { OwnBallot, Paxos, Report } from './state.ts';

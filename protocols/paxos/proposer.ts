@@ -4,9 +4,9 @@
  *
  *   prepare → Prepare → Promise → onPromise → proposeIfPromised → Accept → Accepted → onAccepted → Decided
  */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import { isSame } from '#protocols/kit/same.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
 import { promise } from './acceptor.ts';
 import { firstWanted, hasWaiting, wantNextValue } from './clients.ts';
 import { learn } from './execution.ts';

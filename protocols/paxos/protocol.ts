@@ -1,13 +1,13 @@
 /** The three forms of Paxos as the registry knows them. */
 import * as v from 'valibot';
-import { clientQuerySchema, clientRequestSchema } from '#protocols/contract/client.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import type { Protocol, ReplicaContext } from '#protocols/contract/protocol.ts';
-import { majority } from '#protocols/contract/quorum.ts';
-import { crashTerms, type LetterMeaning, type Terms } from '#protocols/contract/terms.ts';
-import { seconds } from '#protocols/contract/words.ts';
-import { transfersTimer } from '#protocols/log/transfers.ts';
-import { logReads } from '#protocols/log/messages.ts';
+import { clientQuerySchema, clientRequestSchema } from '#protocols/shared/contract/client.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Protocol, ReplicaContext } from '#protocols/shared/contract/protocol.ts';
+import { majority } from '#protocols/shared/contract/quorum.ts';
+import { crashTerms, type LetterMeaning, type Terms } from '#protocols/shared/contract/terms.ts';
+import { seconds } from '#protocols/shared/contract/words.ts';
+import { transfersTimer } from '#protocols/shared/log/transfers.ts';
+import { logReads } from '#protocols/shared/log/messages.ts';
 import { paxosEvents, type PaxosNote } from './events.ts';
 import { codec, messageSchema, type PaxosMessage } from './messages.ts';
 import { createReplica } from './replica.ts';

@@ -1,11 +1,15 @@
 /** One replica of any form of Paxos: passes each event to its handler, or to its form, and returns the effects. */
-import { isQuery, type ClientMessage, type ClientRequest } from '#protocols/contract/client.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { ReplicaContext } from '#protocols/contract/protocol.ts';
-import type { DurableState, Event, Replica, Ticks } from '#protocols/contract/replica.ts';
-import { updateClients } from '#protocols/log/clients.ts';
-import { onQueries } from '#protocols/log/reads.ts';
-import { endQuotaPeriod, transfersTimer } from '#protocols/log/transfers.ts';
+import {
+  isQuery,
+  type ClientMessage,
+  type ClientRequest,
+} from '#protocols/shared/contract/client.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
+import type { DurableState, Event, Replica, Ticks } from '#protocols/shared/contract/replica.ts';
+import { updateClients } from '#protocols/shared/log/clients.ts';
+import { onQueries } from '#protocols/shared/log/reads.ts';
+import { endQuotaPeriod, transfersTimer } from '#protocols/shared/log/transfers.ts';
 import { compact, onDecided, onFetch, onSnapshot } from './catching-up.ts';
 import { acceptRequests, onHelp } from './clients.ts';
 import { recover } from './durable.ts';

@@ -2,13 +2,13 @@
  * The rules of Paxos as pure functions: SP for one decree ("Paxos Made Simple", §2), MP for Multi-Paxos (§3), and FP for
  * "Fast Paxos". The README lists them by number.
  */
-import { limits } from '#protocols/contract/limits.ts';
-import { majority } from '#protocols/contract/quorum.ts';
-import type { Ticks } from '#protocols/contract/replica.ts';
-import type { NumberTable } from '#protocols/kit/collections/number-table.ts';
-import { isSame } from '#protocols/kit/same.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { majority } from '#protocols/shared/contract/quorum.ts';
+import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import type { NumberTable } from '#protocols/shared/kit/collections/number-table.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
 import type { Value, Vote } from './messages.ts';
-export * from '#protocols/log/rules.ts';
+export * from '#protocols/shared/log/rules.ts';
 
 /** What tells the three forms apart. */
 export interface Setting {

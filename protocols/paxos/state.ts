@@ -1,12 +1,12 @@
 /** The state of one replica, which is acceptor, proposer and learner at once; and the effects that all parts need. */
-import type { ClientRequest } from '#protocols/contract/client.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { ReplicaContext } from '#protocols/contract/protocol.ts';
-import type { Effect, Ticks } from '#protocols/contract/replica.ts';
-import { answersTimer, type Answered } from '#protocols/kit/answers.ts';
-import { NumberTable } from '#protocols/kit/collections/number-table.ts';
-import type { Receivers } from '#protocols/log/transfers.ts';
-import type { Collected } from '#protocols/log/pieces.ts';
+import type { ClientRequest } from '#protocols/shared/contract/client.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
+import type { Effect, Ticks } from '#protocols/shared/contract/replica.ts';
+import { answersTimer, type Answered } from '#protocols/shared/kit/answers.ts';
+import { NumberTable } from '#protocols/shared/kit/collections/number-table.ts';
+import type { Receivers } from '#protocols/shared/log/transfers.ts';
+import type { Collected } from '#protocols/shared/log/pieces.ts';
 import {
   armTimer as armHostTimer,
   initialLogState,
@@ -14,7 +14,7 @@ import {
   type Leading,
   type LogState,
   type Snapshot as LogSnapshot,
-} from '#protocols/log/state.ts';
+} from '#protocols/shared/log/state.ts';
 import type { PaxosNote } from './events.ts';
 import type { PaxosMessage, Value, Vote } from './messages.ts';
 import type { Rules, Setting } from './rules.ts';

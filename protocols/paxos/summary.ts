@@ -1,9 +1,9 @@
 /** What screens show of a Paxos replica and of its messages, and how they count the messages. */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/contract/client.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { shortCommand } from '#protocols/contract/command-text.ts';
-import type { Counts, CountSorter } from '#protocols/contract/counts.ts';
+import { integerSchema } from '#protocols/shared/contract/client.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { shortCommand } from '#protocols/shared/contract/command-text.ts';
+import type { Counts, CountSorter } from '#protocols/shared/contract/counts.ts';
 import {
   logTailMax,
   textSchema,
@@ -14,8 +14,8 @@ import {
   type ReplicaSummary,
   batchSummarySchema,
   summarizeBatch,
-} from '#protocols/contract/summary.ts';
-import { shorten } from '#protocols/contract/words.ts';
+} from '#protocols/shared/contract/summary.ts';
+import { shorten } from '#protocols/shared/contract/words.ts';
 import type { PaxosMessage, Value } from './messages.ts';
 import * as rules from './rules.ts';
 import { deedsMax, ownerOf, type Deed, type PaxosState } from './state.ts';

@@ -4,13 +4,13 @@ import {
   type ClientQuery,
   isQuery,
   type SignedRequest,
-} from '#protocols/contract/client.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import { forwardTo } from '#protocols/kit/requests/signed-requests.ts';
-import { takeRequests } from '#protocols/slots/clients.ts';
-import { committedOutcome } from '#protocols/slots/state.ts';
+} from '#protocols/shared/contract/client.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { forwardTo } from '#protocols/shared/kit/requests/signed-requests.ts';
+import { takeRequests } from '#protocols/shared/slots/clients.ts';
+import { committedOutcome } from '#protocols/shared/slots/state.ts';
 import { executedWrite } from './durable.ts';
-import type { Batch } from '#protocols/kit/requests/signed-batch.ts';
+import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { leads, type Pbft, type WaitingRead } from './state.ts';
 import { primaryOf } from './setting.ts';
 

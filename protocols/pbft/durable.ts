@@ -5,10 +5,14 @@
  * and the certificate its COMMIT, so it sends the same again after a restart (P22).
  */
 import * as v from 'valibot';
-import { integerSchema, replicaIdSchema } from '#protocols/contract/client.ts';
-import { readAs, readAt, readBack } from '#protocols/kit/damage.ts';
-import type { DurableState, Json, Write } from '#protocols/contract/replica.ts';
-import { notYetSigned, signedSchema, type Signed } from '#protocols/kit/signatures/signed.ts';
+import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { readAs, readAt, readBack } from '#protocols/shared/kit/damage.ts';
+import type { DurableState, Json, Write } from '#protocols/shared/contract/replica.ts';
+import {
+  notYetSigned,
+  signedSchema,
+  type Signed,
+} from '#protocols/shared/kit/signatures/signed.ts';
 import {
   newViewSchema,
   preparedCertificateSchema,
@@ -19,8 +23,8 @@ import {
   type PrePrepare,
   type ViewChange,
 } from './messages.ts';
-import { batchSchema, type Batch } from '#protocols/kit/requests/signed-batch.ts';
-import { digits, putWrite, readStored, type Stored } from '#protocols/slots/durable.ts';
+import { batchSchema, type Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
+import { digits, putWrite, readStored, type Stored } from '#protocols/shared/slots/durable.ts';
 
 /** Prefixes of the keys for single slots. The sequence number follows. */
 export const slotPrefixes = ['pre/', 'batch/', 'prepared/'] as const;

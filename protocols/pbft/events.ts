@@ -10,8 +10,8 @@ import {
   textField,
   type NoteOf,
   type ReasonOf,
-} from '#protocols/contract/events.ts';
-import { slotEvents } from '#protocols/slots/events.ts';
+} from '#protocols/shared/contract/events.ts';
+import { slotEvents } from '#protocols/shared/slots/events.ts';
 import { reasons } from './reasons.ts';
 
 const stranger = 'it has no vote';

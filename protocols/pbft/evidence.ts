@@ -1,6 +1,6 @@
 /** Evidence in the signed statements of PBFT, and the search for the liars after a fork. */
 import * as v from 'valibot';
-import { StatementWatch, type WatchRules } from '#protocols/kit/evidence/evidence-watch.ts';
+import { StatementWatch, type WatchRules } from '#protocols/shared/kit/evidence/evidence-watch.ts';
 import {
   prove,
   twoByOneSigner,
@@ -10,9 +10,9 @@ import {
   type EvidenceKind,
   type ForkVerdict,
   type VerificationContext,
-} from '#protocols/kit/evidence/evidence.ts';
-import { byzantineQuorum, faultsTolerated } from '#protocols/contract/quorum.ts';
-import { sayTheSame, type Signed, signedSchema } from '#protocols/kit/signatures/signed.ts';
+} from '#protocols/shared/kit/evidence/evidence.ts';
+import { byzantineQuorum, faultsTolerated } from '#protocols/shared/contract/quorum.ts';
+import { sayTheSame, type Signed, signedSchema } from '#protocols/shared/kit/signatures/signed.ts';
 import {
   type Commit,
   commitSchema,
@@ -24,12 +24,12 @@ import {
   type ViewChange,
   viewChangeSchema,
 } from './messages.ts';
-import { checkpointSchema } from '#protocols/slots/messages.ts';
+import { checkpointSchema } from '#protocols/shared/slots/messages.ts';
 import { reasonToRefuseNewView, reasonToRefuseViewChange } from './rules.ts';
 import { primaryOf, settingOf } from './setting.ts';
-import { doubleCheckpoint } from '#protocols/slots/evidence.ts';
+import { doubleCheckpoint } from '#protocols/shared/slots/evidence.ts';
 import { detailOf } from './summary.ts';
-import { shortDigest as short } from '#protocols/kit/encoding/digest.ts';
+import { shortDigest as short } from '#protocols/shared/kit/encoding/digest.ts';
 
 /** All statements inside one, itself last. A view change contains certificates, which others signed. */
 function* statementsIn(statement: Signed<PbftStatement>): Generator<Signed<PbftStatement>, void> {
@@ -133,7 +133,7 @@ function isOf<K extends PbftStatement['kind']>(
 }
 
 // The kinds of evidence against a replica of PBFT. Each comment says why no honest replica can produce it. E numbers
-// are those of `../byzantine/README.md`. Silence, slowness, reordering and unsigned messages convict nobody.
+// are those of `../shared/byzantine/README.md`. Silence, slowness, reordering and unsigned messages convict nobody.
 
 type Part = Signed<PbftStatement>;
 type Kind = EvidenceKind<PbftStatement>;

@@ -1,11 +1,11 @@
 /** Execution of committed slots, decisions that arrive with their proof, and tentative execution. */
-import type { RequestOutcome } from '#protocols/contract/sessions.ts';
-import type { Batch } from '#protocols/kit/requests/signed-batch.ts';
-import type { Signed } from '#protocols/kit/signatures/signed.ts';
-import { checkpointIfDue } from '#protocols/slots/checkpoints.ts';
-import { answer } from '#protocols/slots/clients.ts';
-import { executeSlot, parseState } from '#protocols/slots/execution.ts';
-import { type Snapshot, stopSigning } from '#protocols/slots/state.ts';
+import type { RequestOutcome } from '#protocols/shared/contract/sessions.ts';
+import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
+import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
+import { checkpointIfDue } from '#protocols/shared/slots/checkpoints.ts';
+import { answer } from '#protocols/shared/slots/clients.ts';
+import { executeSlot, parseState } from '#protocols/shared/slots/execution.ts';
+import { type Snapshot, stopSigning } from '#protocols/shared/slots/state.ts';
 import { answerReads, noteExecuted } from './clients.ts';
 import type { Commit } from './messages.ts';
 import { batchOf, type Pbft, type PbftState, type Slot, slotAt } from './state.ts';

@@ -1,10 +1,10 @@
 /** The messages of PBFT and their schemas. */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/contract/client.ts';
-import { digestSchema } from '#protocols/kit/encoding/digest.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import { type Batch, batchSchema } from '#protocols/kit/requests/signed-batch.ts';
-import { type Signed, signedSchema } from '#protocols/kit/signatures/signed.ts';
+import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { type Batch, batchSchema } from '#protocols/shared/kit/requests/signed-batch.ts';
+import { type Signed, signedSchema } from '#protocols/shared/kit/signatures/signed.ts';
 import {
   type Checkpoint,
   checkpointSchema,
@@ -13,7 +13,7 @@ import {
   type SlotMessage,
   slotSchemas,
   voters,
-} from '#protocols/slots/messages.ts';
+} from '#protocols/shared/slots/messages.ts';
 
 /** d_null: the digest of the null request, which executes as a no-op (§4.4). */
 export const nullDigest = digestOf([]);

@@ -1,15 +1,19 @@
 /** The normal case (§4.2): pre-prepare, prepare, commit. */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { Relevance } from '#protocols/contract/protocol.ts';
-import { toBeSigned, type Signed } from '#protocols/kit/signatures/signed.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Relevance } from '#protocols/shared/contract/protocol.ts';
+import { toBeSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { executeReady, executeTentatively, onDecided } from './execution.ts';
 import { waitForBatch } from './clients.ts';
 import { preparedWrite, prePrepareWrite } from './durable.ts';
-import { batchWrite, noBatchWrite } from '#protocols/slots/durable.ts';
+import { batchWrite, noBatchWrite } from '#protocols/shared/slots/durable.ts';
 import type { PrePrepareRefusal } from './events.ts';
 import type { Commit, PbftMessage, Prepare, PrePrepare } from './messages.ts';
-import { type Checkpoint, digestOf } from '#protocols/slots/messages.ts';
-import { type Batch, describeBatch, firstBatch } from '#protocols/kit/requests/signed-batch.ts';
+import { type Checkpoint, digestOf } from '#protocols/shared/slots/messages.ts';
+import {
+  type Batch,
+  describeBatch,
+  firstBatch,
+} from '#protocols/shared/kit/requests/signed-batch.ts';
 import { isNear, isOverheard } from './rules.ts';
 import {
   batchOf,
@@ -20,9 +24,9 @@ import {
   type Slot,
   slotAt,
 } from './state.ts';
-import { relevanceOfCheckpoint } from '#protocols/slots/checkpoints.ts';
+import { relevanceOfCheckpoint } from '#protocols/shared/slots/checkpoints.ts';
 import { primaryOf } from './setting.ts';
-import { quorumOf } from '#protocols/slots/setting.ts';
+import { quorumOf } from '#protocols/shared/slots/setting.ts';
 
 /** Batches in progress at once. Meanwhile requests gather and form larger batches (P4). */
 const batchesInFlightMax = 8;

@@ -1,13 +1,13 @@
 /** Every timer of a replica, and how long it runs. */
-import type { ClientRequest, SignedRequest } from '#protocols/contract/client.ts';
-import { absentInARow, type Outage } from '#protocols/contract/outage.ts';
-import type { Ticks } from '#protocols/contract/replica.ts';
-import { answersTimer } from '#protocols/kit/answers.ts';
-import { awaitsCheckpoint } from '#protocols/slots/checkpoints.ts';
+import type { ClientRequest, SignedRequest } from '#protocols/shared/contract/client.ts';
+import { absentInARow, type Outage } from '#protocols/shared/contract/outage.ts';
+import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import { answersTimer } from '#protocols/shared/kit/answers.ts';
+import { awaitsCheckpoint } from '#protocols/shared/slots/checkpoints.ts';
 import { primaryOf } from './setting.ts';
 import { type Pbft, type PbftState, slotsInOrder } from './state.ts';
-import { committedOutcome } from '#protocols/slots/state.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
+import { committedOutcome } from '#protocols/shared/slots/state.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 
 export const timers = {
   /** A backup waits for one request to be executed (P14). */

@@ -1,17 +1,17 @@
 /** PBFT as the registry knows it. */
 import * as v from 'valibot';
-import { clientQuerySchema, signedRequestSchema } from '#protocols/contract/client.ts';
-import { limits } from '#protocols/contract/limits.ts';
+import { clientQuerySchema, signedRequestSchema } from '#protocols/shared/contract/client.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
 import {
   byzantineTerms,
   type LetterMeaning,
   type Terms,
   viewTerms,
-} from '#protocols/contract/terms.ts';
-import { seconds } from '#protocols/contract/words.ts';
-import type { Protocol } from '#protocols/contract/protocol.ts';
-import { byzantineQuorum } from '#protocols/contract/quorum.ts';
-import { executedAbove } from '#protocols/slots/execution.ts';
+} from '#protocols/shared/contract/terms.ts';
+import { seconds } from '#protocols/shared/contract/words.ts';
+import type { Protocol } from '#protocols/shared/contract/protocol.ts';
+import { byzantineQuorum } from '#protocols/shared/contract/quorum.ts';
+import { executedAbove } from '#protocols/shared/slots/execution.ts';
 import { pbftEvents, type PbftNote } from './events.ts';
 import { pbftAccountability } from './evidence.ts';
 import { messageSchema, type PbftMessage } from './messages.ts';

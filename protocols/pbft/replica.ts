@@ -1,20 +1,20 @@
 /** One PBFT replica: passes each event to its handler and returns the effects. */
 import * as honestRules from './rules.ts';
-import { damage } from '#protocols/kit/damage.ts';
-import type { ReplicaContext } from '#protocols/contract/protocol.ts';
-import type { DurableState, Event, Replica } from '#protocols/contract/replica.ts';
-import { notYetSigned, toBeSigned } from '#protocols/kit/signatures/signed.ts';
-import { checkpointsAbove, noteReached } from '#protocols/slots/checkpoints.ts';
-import { emptyHistory, snapshotOf } from '#protocols/slots/execution.ts';
+import { damage } from '#protocols/shared/kit/damage.ts';
+import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
+import type { DurableState, Event, Replica } from '#protocols/shared/contract/replica.ts';
+import { notYetSigned, toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
+import { checkpointsAbove, noteReached } from '#protocols/shared/slots/checkpoints.ts';
+import { emptyHistory, snapshotOf } from '#protocols/shared/slots/execution.ts';
 import {
   loadStable,
   onSlotMessage,
   refuseUnless,
   resumeSigning,
-} from '#protocols/slots/replica.ts';
-import { statementBytesMax } from '#protocols/slots/setting.ts';
-import { type Ordering, othersThan, stopSigning } from '#protocols/slots/state.ts';
-import { catchUp, updateTransfer } from '#protocols/slots/transfer.ts';
+} from '#protocols/shared/slots/replica.ts';
+import { statementBytesMax } from '#protocols/shared/slots/setting.ts';
+import { type Ordering, othersThan, stopSigning } from '#protocols/shared/slots/state.ts';
+import { catchUp, updateTransfer } from '#protocols/shared/slots/transfer.ts';
 import { executeReady, onDecided } from './execution.ts';
 import {
   batchOf,
@@ -66,11 +66,11 @@ import {
   requeueRequests,
   sendViewChange,
 } from './view-change.ts';
-import { mayAnswer, sendAnswer } from '#protocols/kit/answers.ts';
-import { listBytesMax } from '#protocols/kit/requests/batches.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import { bytesOfBatch } from '#protocols/kit/requests/signed-batch.ts';
+import { mayAnswer, sendAnswer } from '#protocols/shared/kit/answers.ts';
+import { listBytesMax } from '#protocols/shared/kit/requests/batches.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { bytesOfBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
 
 type Received = Extract<Event<PbftMessage>, { type: 'receive' }>;
 type Unverified = Extract<Event<PbftMessage>, { type: 'unverified' }>;

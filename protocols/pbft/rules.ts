@@ -5,9 +5,9 @@
  * A replica calls them through an object of type {@link Rules}, so that tests can replace a rule and show why it is
  * needed.
  */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { RequestOutcome } from '#protocols/contract/sessions.ts';
-import type { Signed } from '#protocols/kit/signatures/signed.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { RequestOutcome } from '#protocols/shared/contract/sessions.ts';
+import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import type { NewViewRefusal, PrePrepareRefusal, ViewChangeRefusal } from './events.ts';
 import {
   type Commit,
@@ -18,7 +18,7 @@ import {
   type PrePrepare,
   type ViewChange,
 } from './messages.ts';
-import type { Batch } from '#protocols/kit/requests/signed-batch.ts';
+import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import {
   type PbftState,
   type Slot,
@@ -27,13 +27,13 @@ import {
   type WaitingRead,
 } from './state.ts';
 import { primaryOf, type Setting } from './setting.ts';
-import { digestOf } from '#protocols/slots/messages.ts';
-import { isInWindow, isNear, stableProof } from '#protocols/slots/rules.ts';
-import { quorumOf, weakQuorumOf } from '#protocols/slots/setting.ts';
-import type { CheckpointProof } from '#protocols/slots/state.ts';
+import { digestOf } from '#protocols/shared/slots/messages.ts';
+import { isInWindow, isNear, stableProof } from '#protocols/shared/slots/rules.ts';
+import { quorumOf, weakQuorumOf } from '#protocols/shared/slots/setting.ts';
+import type { CheckpointProof } from '#protocols/shared/slots/state.ts';
 
 // The rules of the window, of execution and of checkpoints (§4.3).
-export * from '#protocols/slots/rules.ts';
+export * from '#protocols/shared/slots/rules.ts';
 
 export type Rules = typeof import('./rules.ts');
 

@@ -1,10 +1,10 @@
 /** What all replicas of one cluster agree on beforehand, and the arithmetic that follows from it. */
-import type { ReadMode } from '#protocols/contract/client.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { byzantineQuorum, faultsTolerated } from '#protocols/contract/quorum.ts';
-import type { Switch } from '#protocols/contract/switches.ts';
-import { type SlotSetting, statementBytesMax } from '#protocols/slots/setting.ts';
+import type { ReadMode } from '#protocols/shared/contract/client.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { byzantineQuorum, faultsTolerated } from '#protocols/shared/contract/quorum.ts';
+import type { Switch } from '#protocols/shared/contract/switches.ts';
+import { type SlotSetting, statementBytesMax } from '#protocols/shared/slots/setting.ts';
 
 // Optimisations that an epoch may turn on (Castro and Liskov, OSDI '99, §5.1). They change what a client waits for.
 const tentative: Switch = {

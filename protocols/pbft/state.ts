@@ -1,19 +1,19 @@
 /** The state of one PBFT replica, as plain data. Handlers change it; checkers and screens read it. */
-import type { ClientQuery, SignedRequest } from '#protocols/contract/client.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { ReplicaContext } from '#protocols/contract/protocol.ts';
-import type { Effect } from '#protocols/contract/replica.ts';
-import type { RequestOutcome } from '#protocols/contract/sessions.ts';
-import { NumberTable } from '#protocols/kit/collections/number-table.ts';
-import { RequestPool } from '#protocols/kit/requests/request-pool.ts';
-import type { Batch } from '#protocols/kit/requests/signed-batch.ts';
-import type { Signed } from '#protocols/kit/signatures/signed.ts';
+import type { ClientQuery, SignedRequest } from '#protocols/shared/contract/client.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
+import type { Effect } from '#protocols/shared/contract/replica.ts';
+import type { RequestOutcome } from '#protocols/shared/contract/sessions.ts';
+import { NumberTable } from '#protocols/shared/kit/collections/number-table.ts';
+import { RequestPool } from '#protocols/shared/kit/requests/request-pool.ts';
+import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
+import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import {
   type SlotsCore,
   initialSlotState,
   type SlotState,
   type Snapshot,
-} from '#protocols/slots/state.ts';
+} from '#protocols/shared/slots/state.ts';
 import type { PbftNote } from './events.ts';
 import {
   type Commit,

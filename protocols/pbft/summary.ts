@@ -1,12 +1,17 @@
 /** What screens show of PBFT, and how its messages are counted. */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/contract/client.ts';
-import type { MessageCounts, Counts, CountSorter, Received } from '#protocols/contract/counts.ts';
-import { shortDigest } from '#protocols/kit/encoding/digest.ts';
-import { Deduplicator } from '#protocols/kit/collections/deduplicator.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import type { Signed } from '#protocols/kit/signatures/signed.ts';
+import { integerSchema } from '#protocols/shared/contract/client.ts';
+import type {
+  MessageCounts,
+  Counts,
+  CountSorter,
+  Received,
+} from '#protocols/shared/contract/counts.ts';
+import { shortDigest } from '#protocols/shared/kit/encoding/digest.ts';
+import { Deduplicator } from '#protocols/shared/kit/collections/deduplicator.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import {
   type EntrySummary,
   type Frozen,
@@ -19,14 +24,14 @@ import {
   batchSummarySchema,
   summarizeBatch,
   type BatchSummary,
-} from '#protocols/contract/summary.ts';
-import { summarizeSlotMessage } from '#protocols/slots/summary.ts';
-import { historyOf } from '#protocols/slots/execution.ts';
+} from '#protocols/shared/contract/summary.ts';
+import { summarizeSlotMessage } from '#protocols/shared/slots/summary.ts';
+import { historyOf } from '#protocols/shared/slots/execution.ts';
 import type { Commit, PbftMessage, Prepare } from './messages.ts';
 import { matchingCommits, matchingPrepares } from './rules.ts';
 import { batchOf, type PbftState, type Slot, slotsInOrder } from './state.ts';
 import { primaryOf } from './setting.ts';
-import { quorumOf } from '#protocols/slots/setting.ts';
+import { quorumOf } from '#protocols/shared/slots/setting.ts';
 
 const votesSchema = v.strictObject({
   /** Match the proposal and count towards the quorum. */

@@ -1,9 +1,9 @@
 /** The view change (§4.4): leaving a view with a VIEW-CHANGE, and entering the next one with its NEW-VIEW. */
-import { mayAnswer } from '#protocols/kit/answers.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import { toBeSigned, type Signed } from '#protocols/kit/signatures/signed.ts';
+import { mayAnswer } from '#protocols/shared/kit/answers.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { toBeSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { contradicts, rollBack } from './execution.ts';
-import { learnProof } from '#protocols/slots/checkpoints.ts';
+import { learnProof } from '#protocols/shared/slots/checkpoints.ts';
 import { forward, waitForBatch } from './clients.ts';
 import {
   newViewSaidWrite,
@@ -14,8 +14,8 @@ import {
 } from './durable.ts';
 import type { ViewChangeReason } from './events.ts';
 import type { NewView, PrePrepare, ViewChange } from './messages.ts';
-import { RequestPool } from '#protocols/kit/requests/request-pool.ts';
-import type { Batch } from '#protocols/kit/requests/signed-batch.ts';
+import { RequestPool } from '#protocols/shared/kit/requests/request-pool.ts';
+import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { advance, missingBatches, noteProposed, sendPrepare, sendToAll } from './ordering.ts';
 import {
   batchOf,
@@ -26,7 +26,7 @@ import {
   type PbftState,
   type Slot,
 } from './state.ts';
-import { committedOutcome, othersThan } from '#protocols/slots/state.ts';
+import { committedOutcome, othersThan } from '#protocols/shared/slots/state.ts';
 import { armNewView, disarmNewView, disarmRequest } from './pacemaker.ts';
 import { primaryOf } from './setting.ts';
 

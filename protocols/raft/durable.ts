@@ -1,10 +1,10 @@
 /** What Raft keeps on the disk besides log and snapshot: `term` and `vote`. */
 import * as v from 'valibot';
-import { integerSchema, replicaIdSchema } from '#protocols/contract/client.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { DurableState, Write } from '#protocols/contract/replica.ts';
-import { damage } from '#protocols/kit/damage.ts';
-import { loadLog } from '#protocols/log/durable.ts';
+import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { DurableState, Write } from '#protocols/shared/contract/replica.ts';
+import { damage } from '#protocols/shared/kit/damage.ts';
+import { loadLog } from '#protocols/shared/log/durable.ts';
 import type { Raft } from './state.ts';
 
 const voteSchema = v.nullable(replicaIdSchema);

@@ -1,7 +1,7 @@
 /** Leader election (§5.2, §5.4.1), and the pre-vote before it (dissertation §9.6). */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import { lastPositionOf } from '#protocols/log/log.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { lastPositionOf } from '#protocols/shared/log/log.ts';
 import type { VoteRefusal } from './events.ts';
 import type { RequestVote, RequestVoteResponse, TimeoutNow } from './messages.ts';
 import { becomeLeader } from './replication.ts';

@@ -15,12 +15,12 @@ import {
   replica,
   replicas,
   type RequestTurn,
-} from '#protocols/contract/events.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { OperatorRequest } from '#protocols/contract/replica.ts';
-import { logEvents } from '#protocols/log/events.ts';
-import type { LogPosition } from '#protocols/log/log.ts';
-import { logPositionSchema } from '#protocols/log/messages.ts';
+} from '#protocols/shared/contract/events.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
+import { logEvents } from '#protocols/shared/log/events.ts';
+import type { LogPosition } from '#protocols/shared/log/log.ts';
+import { logPositionSchema } from '#protocols/shared/log/messages.ts';
 import { reasons } from './reasons.ts';
 
 const position: Field<LogPosition> = {

@@ -1,14 +1,14 @@
 /** What a person can ask of a leader: change who votes, or transfer leadership (dissertation, chapters 3 and 4). */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import type { OperatorRequest } from '#protocols/contract/replica.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
 import {
   type Configuration,
   lastIndexOf,
   latestConfiguration,
   type NextMembers,
   placedAt,
-} from '#protocols/log/log.ts';
+} from '#protocols/shared/log/log.ts';
 import type { OperationRefusal, TransferFailure } from './events.ts';
 import { appendAsLeader, endLease, sendCommitNews, sendFarewell } from './replication.ts';
 import {

@@ -1,29 +1,29 @@
 /** The messages of Raft: their fields, their schemas, and the binary form of the frequent ones. */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/contract/client.ts';
-import { wellFormed } from '#protocols/contract/commands.ts';
-import { limits } from '#protocols/contract/limits.ts';
+import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { wellFormed } from '#protocols/shared/contract/commands.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
 import {
   constant,
   integerBlock,
   listBlock,
   recordBlock,
   variant,
-} from '#protocols/kit/encoding/binary-blocks.ts';
-import type { Codec } from '#protocols/kit/encoding/binary.ts';
+} from '#protocols/shared/kit/encoding/binary-blocks.ts';
+import type { Codec } from '#protocols/shared/kit/encoding/binary.ts';
 import {
   type Configuration,
   configurationSchema,
   type LogEntry,
   type LogPosition,
-} from '#protocols/log/log.ts';
+} from '#protocols/shared/log/log.ts';
 import {
   entriesSchema,
   entryCodec,
   type ForClients,
   forClientsSchemas,
   logPositionSchema,
-} from '#protocols/log/messages.ts';
+} from '#protocols/shared/log/messages.ts';
 
 // The messages of Raft. Two fields of the paper are missing on purpose, `candidateId` and `leaderId`: the link proves
 // who the sender is (K9). No handler remembers which request an answer belongs to, so each answer contains all that is

@@ -1,11 +1,11 @@
 /** Raft as the registry knows it. */
 import * as v from 'valibot';
-import { clientQuerySchema, clientRequestSchema } from '#protocols/contract/client.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import type { Protocol } from '#protocols/contract/protocol.ts';
-import { majority } from '#protocols/contract/quorum.ts';
-import { crashTerms } from '#protocols/contract/terms.ts';
-import { logReads } from '#protocols/log/messages.ts';
+import { clientQuerySchema, clientRequestSchema } from '#protocols/shared/contract/client.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Protocol } from '#protocols/shared/contract/protocol.ts';
+import { majority } from '#protocols/shared/contract/quorum.ts';
+import { crashTerms } from '#protocols/shared/contract/terms.ts';
+import { logReads } from '#protocols/shared/log/messages.ts';
 import { raftEvents, type RaftNote, turnOf } from './events.ts';
 import { codec, messageSchema, type RaftMessage } from './messages.ts';
 import { createReplica } from './replica.ts';

@@ -1,11 +1,15 @@
 /** One Raft replica: passes each event to its handler and returns the effects. */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { ReplicaContext } from '#protocols/contract/protocol.ts';
-import type { DurableState, Event, Replica, Ticks } from '#protocols/contract/replica.ts';
-import { onForClients, onRequest, updateClients } from '#protocols/log/clients.ts';
-import { stoppedIn } from '#protocols/log/durable.ts';
-import { lastIndexOf, latestConfiguration, type PlacedConfiguration } from '#protocols/log/log.ts';
-import { compact } from '#protocols/log/snapshots.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
+import type { DurableState, Event, Replica, Ticks } from '#protocols/shared/contract/replica.ts';
+import { onForClients, onRequest, updateClients } from '#protocols/shared/log/clients.ts';
+import { stoppedIn } from '#protocols/shared/log/durable.ts';
+import {
+  lastIndexOf,
+  latestConfiguration,
+  type PlacedConfiguration,
+} from '#protocols/shared/log/log.ts';
+import { compact } from '#protocols/shared/log/snapshots.ts';
 import { recover } from './durable.ts';
 import {
   onElectionTimeout,

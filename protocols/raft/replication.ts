@@ -1,9 +1,9 @@
 /** Log replication: a leader sends entries, followers store them, and all apply committed entries (§5.3, §5.4.2). */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import { periodOf } from '#protocols/kit/answers.ts';
-import { replaceFrom } from '#protocols/log/durable.ts';
-import { applyCommitted } from '#protocols/log/execution.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { periodOf } from '#protocols/shared/kit/answers.ts';
+import { replaceFrom } from '#protocols/shared/log/durable.ts';
+import { applyCommitted } from '#protocols/shared/log/execution.ts';
 import {
   appendTo,
   entriesFrom,
@@ -13,9 +13,9 @@ import {
   type LogPosition,
   placedAt,
   termAt,
-} from '#protocols/log/log.ts';
-import { mayGiveEntries } from '#protocols/log/quota.ts';
-import { initialLeading, type LeaderHooks } from '#protocols/log/state.ts';
+} from '#protocols/shared/log/log.ts';
+import { mayGiveEntries } from '#protocols/shared/log/quota.ts';
+import { initialLeading, type LeaderHooks } from '#protocols/shared/log/state.ts';
 import type { RaftNote } from './events.ts';
 import type { AppendEntries, AppendEntriesResponse, InstallSnapshotResponse } from './messages.ts';
 import { needSnapshot, onRefusalDuringTransfer, recordPiece, sendPieces } from './snapshots.ts';

@@ -4,11 +4,11 @@
  *
  * A replica calls them through an object of type {@link Rules}, so that a test can replace a rule and see what breaks.
  */
-export * from '#protocols/log/rules.ts';
+export * from '#protocols/shared/log/rules.ts';
 export { hardStateWrites } from './durable.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import { majority, majorityReached } from '#protocols/contract/quorum.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { majority, majorityReached } from '#protocols/shared/contract/quorum.ts';
 import {
   type Configuration,
   entryAt,
@@ -21,7 +21,7 @@ import {
   type LogPosition,
   placedAt,
   termAt,
-} from '#protocols/log/log.ts';
+} from '#protocols/shared/log/log.ts';
 import type { VoteRefusal } from './events.ts';
 import type {
   AppendEntries,

@@ -1,12 +1,12 @@
 /** A leader sends its snapshot to followers that lack the entries it replaced (§7; dissertation, chapter 5). */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import { applyCommitted } from '#protocols/log/execution.ts';
-import { type Configuration, type LogPosition, termAt } from '#protocols/log/log.ts';
-import { collect, type Collected, pieceOf } from '#protocols/log/pieces.ts';
-import { mayGivePiece } from '#protocols/log/quota.ts';
-import { replaceAll } from '#protocols/log/snapshots.ts';
-import type { Snapshot } from '#protocols/log/state.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { applyCommitted } from '#protocols/shared/log/execution.ts';
+import { type Configuration, type LogPosition, termAt } from '#protocols/shared/log/log.ts';
+import { collect, type Collected, pieceOf } from '#protocols/shared/log/pieces.ts';
+import { mayGivePiece } from '#protocols/shared/log/quota.ts';
+import { replaceAll } from '#protocols/shared/log/snapshots.ts';
+import type { Snapshot } from '#protocols/shared/log/state.ts';
 import type { RaftNote } from './events.ts';
 import type {
   AppendEntriesResponse,

@@ -1,11 +1,15 @@
 /** The state of one Raft replica (Fig. 2, State) as plain data. Handlers change it; checkers and screens read it. */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import type { ReplicaContext } from '#protocols/contract/protocol.ts';
-import type { Effect } from '#protocols/contract/replica.ts';
-import { stoppedWrite } from '#protocols/log/durable.ts';
-import { type Configuration, latestConfiguration, type NextMembers } from '#protocols/log/log.ts';
-import { type Given, nothingGiven } from '#protocols/log/quota.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
+import type { Effect } from '#protocols/shared/contract/replica.ts';
+import { stoppedWrite } from '#protocols/shared/log/durable.ts';
+import {
+  type Configuration,
+  latestConfiguration,
+  type NextMembers,
+} from '#protocols/shared/log/log.ts';
+import { type Given, nothingGiven } from '#protocols/shared/log/quota.ts';
 import {
   armTimer,
   commitNewsTicks,
@@ -14,7 +18,7 @@ import {
   type Leading,
   type LogState,
   type Snapshot,
-} from '#protocols/log/state.ts';
+} from '#protocols/shared/log/state.ts';
 import type { RaftNote } from './events.ts';
 import type { AppendEntries, InstallSnapshot, RaftMessage, RequestVote } from './messages.ts';
 import type { Rules } from './rules.ts';

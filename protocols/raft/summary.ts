@@ -1,8 +1,13 @@
 /** A Raft replica and its messages as a screen shows them. */
-import type { Counts, CountSorter, MessageCounts, Received } from '#protocols/contract/counts.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { MessageSummary, ReplicaSummary } from '#protocols/contract/summary.ts';
-import { summarizeForClients, summarizeLog } from '#protocols/log/summary.ts';
+import type {
+  Counts,
+  CountSorter,
+  MessageCounts,
+  Received,
+} from '#protocols/shared/contract/counts.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { MessageSummary, ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import { summarizeForClients, summarizeLog } from '#protocols/shared/log/summary.ts';
 import type { AppendEntries, RaftMessage } from './messages.ts';
 import { followersOf, type RaftState } from './state.ts';
 

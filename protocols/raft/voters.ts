@@ -1,7 +1,7 @@
 /** Who votes in a configuration, and its quorums (dissertation, chapter 4). */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { isMajority, majority } from '#protocols/contract/quorum.ts';
-import type { Configuration } from '#protocols/log/log.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { isMajority, majority } from '#protocols/shared/contract/quorum.ts';
+import type { Configuration } from '#protocols/shared/log/log.ts';
 
 /** The sets of voters that must each give a majority: one, or two in a joint configuration (R31). */
 export function halvesOf({ voters, votersOld }: Configuration): (readonly ReplicaId[])[] {

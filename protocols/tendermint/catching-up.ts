@@ -2,16 +2,16 @@
  * TM14, TM19: the paper assumes that every message reaches everybody. Our links lose messages, and a liar sends to whom
  * it likes. So a replica that is stuck says where it is, and the others send what it lacks, with signatures.
  */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import { mayAnswer, sendAnswer } from '#protocols/kit/answers.ts';
-import { listBytesMax } from '#protocols/kit/requests/batches.ts';
-import { bytesOfBatch, firstBatch } from '#protocols/kit/requests/signed-batch.ts';
-import { awaitsCheckpoint, checkpointsAbove } from '#protocols/slots/checkpoints.ts';
-import { forwardTo } from '#protocols/kit/requests/signed-requests.ts';
-import { weakQuorumOf } from '#protocols/slots/setting.ts';
-import { othersThan } from '#protocols/slots/state.ts';
-import { catchUp } from '#protocols/slots/transfer.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { mayAnswer, sendAnswer } from '#protocols/shared/kit/answers.ts';
+import { listBytesMax } from '#protocols/shared/kit/requests/batches.ts';
+import { bytesOfBatch, firstBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
+import { awaitsCheckpoint, checkpointsAbove } from '#protocols/shared/slots/checkpoints.ts';
+import { forwardTo } from '#protocols/shared/kit/requests/signed-requests.ts';
+import { weakQuorumOf } from '#protocols/shared/slots/setting.ts';
+import { othersThan } from '#protocols/shared/slots/state.ts';
+import { catchUp } from '#protocols/shared/slots/transfer.ts';
 import type { OfRound, Status } from './messages.ts';
 import { hasBegun, steps, waitingRequests } from './rounds.ts';
 import { type Height, send, stepOf, type Tendermint, type TendermintState } from './state.ts';

@@ -5,12 +5,18 @@
  * its height.
  */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/contract/client.ts';
-import type { DurableState } from '#protocols/contract/replica.ts';
-import { readAs, readAt, readBack } from '#protocols/kit/damage.ts';
-import { digestSchema } from '#protocols/kit/encoding/digest.ts';
-import { type Batch, batchSchema } from '#protocols/kit/requests/signed-batch.ts';
-import { batchWrite, digits, putWrite, readStored, type Stored } from '#protocols/slots/durable.ts';
+import { integerSchema } from '#protocols/shared/contract/client.ts';
+import type { DurableState } from '#protocols/shared/contract/replica.ts';
+import { readAs, readAt, readBack } from '#protocols/shared/kit/damage.ts';
+import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
+import { type Batch, batchSchema } from '#protocols/shared/kit/requests/signed-batch.ts';
+import {
+  batchWrite,
+  digits,
+  putWrite,
+  readStored,
+  type Stored,
+} from '#protocols/shared/slots/durable.ts';
 import {
   type Decision,
   precommitSchema,

@@ -1,8 +1,8 @@
 /** Evidence in the signed statements of Tendermint, and the search for the liars after a fork. */
 import * as v from 'valibot';
-import { faultsTolerated } from '#protocols/contract/quorum.ts';
-import { shortDigest } from '#protocols/kit/encoding/digest.ts';
-import { StatementWatch, type WatchRules } from '#protocols/kit/evidence/evidence-watch.ts';
+import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
+import { shortDigest } from '#protocols/shared/kit/encoding/digest.ts';
+import { StatementWatch, type WatchRules } from '#protocols/shared/kit/evidence/evidence-watch.ts';
 import {
   prove,
   twoByOneSigner,
@@ -13,10 +13,10 @@ import {
   type ForkVerdict,
   type HeldProposal,
   type VerificationContext,
-} from '#protocols/kit/evidence/evidence.ts';
-import { type Signed, signedSchema } from '#protocols/kit/signatures/signed.ts';
-import { doubleCheckpoint } from '#protocols/slots/evidence.ts';
-import { checkpointSchema } from '#protocols/slots/messages.ts';
+} from '#protocols/shared/kit/evidence/evidence.ts';
+import { type Signed, signedSchema } from '#protocols/shared/kit/signatures/signed.ts';
+import { doubleCheckpoint } from '#protocols/shared/slots/evidence.ts';
+import { checkpointSchema } from '#protocols/shared/slots/messages.ts';
 import {
   type OfRound,
   type Precommit,

@@ -1,17 +1,17 @@
 /** The messages of Tendermint and their schemas. */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/contract/client.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import { digestSchema } from '#protocols/kit/encoding/digest.ts';
-import { type Batch, batchSchema } from '#protocols/kit/requests/signed-batch.ts';
-import { type Signed, signedSchema } from '#protocols/kit/signatures/signed.ts';
+import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
+import { type Batch, batchSchema } from '#protocols/shared/kit/requests/signed-batch.ts';
+import { type Signed, signedSchema } from '#protocols/shared/kit/signatures/signed.ts';
 import {
   type Checkpoint,
   sequenceSchema,
   type SlotMessage,
   slotSchemas,
   voters,
-} from '#protocols/slots/messages.ts';
+} from '#protocols/shared/slots/messages.ts';
 
 /** ⟨PROPOSAL, h, r, v, vr⟩ by the proposer of the round. The batch travels beside it. */
 export interface Proposal {

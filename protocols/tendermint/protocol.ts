@@ -1,14 +1,14 @@
 /** Tendermint as the registry knows it. */
-import { signedRequestSchema } from '#protocols/contract/client.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import { absentInARow, type Outage } from '#protocols/contract/outage.ts';
-import type { Protocol } from '#protocols/contract/protocol.ts';
-import { byzantineQuorum, faultsTolerated } from '#protocols/contract/quorum.ts';
-import type { Ticks } from '#protocols/contract/replica.ts';
-import { byzantineTerms, type Terms } from '#protocols/contract/terms.ts';
-import { seconds } from '#protocols/contract/words.ts';
-import { answersTimer } from '#protocols/kit/answers.ts';
-import { executedAbove } from '#protocols/slots/execution.ts';
+import { signedRequestSchema } from '#protocols/shared/contract/client.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { absentInARow, type Outage } from '#protocols/shared/contract/outage.ts';
+import type { Protocol } from '#protocols/shared/contract/protocol.ts';
+import { byzantineQuorum, faultsTolerated } from '#protocols/shared/contract/quorum.ts';
+import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import { byzantineTerms, type Terms } from '#protocols/shared/contract/terms.ts';
+import { seconds } from '#protocols/shared/contract/words.ts';
+import { answersTimer } from '#protocols/shared/kit/answers.ts';
+import { executedAbove } from '#protocols/shared/slots/execution.ts';
 import { statusTimer } from './catching-up.ts';
 import { tendermintEvents, type TendermintNote } from './events.ts';
 import { tendermintAccountability } from './evidence.ts';

@@ -1,23 +1,23 @@
 /** One Tendermint replica: passes each event to its handler and returns the effects. */
-import { type ClientMessage, isQuery } from '#protocols/contract/client.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { ReplicaContext } from '#protocols/contract/protocol.ts';
-import type { DurableState, Event, Replica } from '#protocols/contract/replica.ts';
-import { answersTimer } from '#protocols/kit/answers.ts';
-import { damage } from '#protocols/kit/damage.ts';
-import { bytesOfBatch } from '#protocols/kit/requests/signed-batch.ts';
-import { noteReached } from '#protocols/slots/checkpoints.ts';
-import { forwardTo } from '#protocols/kit/requests/signed-requests.ts';
-import { takeRequests } from '#protocols/slots/clients.ts';
+import { type ClientMessage, isQuery } from '#protocols/shared/contract/client.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
+import type { DurableState, Event, Replica } from '#protocols/shared/contract/replica.ts';
+import { answersTimer } from '#protocols/shared/kit/answers.ts';
+import { damage } from '#protocols/shared/kit/damage.ts';
+import { bytesOfBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
+import { noteReached } from '#protocols/shared/slots/checkpoints.ts';
+import { forwardTo } from '#protocols/shared/kit/requests/signed-requests.ts';
+import { takeRequests } from '#protocols/shared/slots/clients.ts';
 import {
   loadStable,
   onSlotMessage,
   refuseUnless,
   resumeSigning,
-} from '#protocols/slots/replica.ts';
-import { statementBytesMax } from '#protocols/slots/setting.ts';
-import { type Ordering, othersThan, stopSigning } from '#protocols/slots/state.ts';
-import { updateTransfer } from '#protocols/slots/transfer.ts';
+} from '#protocols/shared/slots/replica.ts';
+import { statementBytesMax } from '#protocols/shared/slots/setting.ts';
+import { type Ordering, othersThan, stopSigning } from '#protocols/shared/slots/state.ts';
+import { updateTransfer } from '#protocols/shared/slots/transfer.ts';
 import {
   fetchMissing,
   notePosition,

@@ -1,11 +1,15 @@
 /** The rounds of one height: propose, prevote, precommit, decide. Lines are those of the paper's Algorithm 1. */
-import type { SignedRequest } from '#protocols/contract/client.ts';
-import { type Batch, describeBatch, firstBatch } from '#protocols/kit/requests/signed-batch.ts';
-import { toBeSigned, type Signed } from '#protocols/kit/signatures/signed.ts';
-import { checkpointIfDue } from '#protocols/slots/checkpoints.ts';
-import { executeSlot } from '#protocols/slots/execution.ts';
-import { digestOf } from '#protocols/slots/messages.ts';
-import { weakQuorumOf } from '#protocols/slots/setting.ts';
+import type { SignedRequest } from '#protocols/shared/contract/client.ts';
+import {
+  type Batch,
+  describeBatch,
+  firstBatch,
+} from '#protocols/shared/kit/requests/signed-batch.ts';
+import { toBeSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
+import { checkpointIfDue } from '#protocols/shared/slots/checkpoints.ts';
+import { executeSlot } from '#protocols/shared/slots/execution.ts';
+import { digestOf } from '#protocols/shared/slots/messages.ts';
+import { weakQuorumOf } from '#protocols/shared/slots/setting.ts';
 import { storeBatch, storeDecision, storeVoting } from './durable.ts';
 import type { NilReason } from './events.ts';
 import type {

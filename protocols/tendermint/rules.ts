@@ -5,10 +5,10 @@
  * A replica calls them through an object of type {@link Rules}, so that tests can replace a rule and show why it is
  * needed.
  */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { Timing } from '#protocols/contract/timing.ts';
-import { sayTheSame, type Signed } from '#protocols/kit/signatures/signed.ts';
-import { quorumOf, type SlotSetting, weakQuorumOf } from '#protocols/slots/setting.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Timing } from '#protocols/shared/contract/timing.ts';
+import { sayTheSame, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
+import { quorumOf, type SlotSetting, weakQuorumOf } from '#protocols/shared/slots/setting.ts';
 import type { OfRound, Precommits, Prevote, Prevotes, Proposal, Vote } from './messages.ts';
 import {
   type Height,
@@ -21,7 +21,7 @@ import {
 } from './state.ts';
 
 // The rules of the window, of execution and of checkpoints (TM19).
-export * from '#protocols/slots/rules.ts';
+export * from '#protocols/shared/slots/rules.ts';
 
 export type Rules = typeof import('./rules.ts');
 type Voters = Pick<SlotSetting, 'voters'>;

@@ -1,12 +1,12 @@
 /** The state of one Tendermint replica, as plain data. Handlers change it; checkers and screens read it. */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import type { Effect } from '#protocols/contract/replica.ts';
-import { NumberTable } from '#protocols/kit/collections/number-table.ts';
-import type { Batch } from '#protocols/kit/requests/signed-batch.ts';
-import type { Signed } from '#protocols/kit/signatures/signed.ts';
-import type { SlotSetting } from '#protocols/slots/setting.ts';
-import { type SlotsCore, initialSlotState, type SlotState } from '#protocols/slots/state.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Effect } from '#protocols/shared/contract/replica.ts';
+import { NumberTable } from '#protocols/shared/kit/collections/number-table.ts';
+import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
+import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
+import type { SlotSetting } from '#protocols/shared/slots/setting.ts';
+import { type SlotsCore, initialSlotState, type SlotState } from '#protocols/shared/slots/state.ts';
 import type { NilReason, TendermintNote } from './events.ts';
 import type {
   Decision,

@@ -1,9 +1,9 @@
 /** What screens show of Tendermint, and how its messages are counted. */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/contract/client.ts';
-import type { Counts, CountSorter, MessageCounts } from '#protocols/contract/counts.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { limits } from '#protocols/contract/limits.ts';
+import { integerSchema } from '#protocols/shared/contract/client.ts';
+import type { Counts, CountSorter, MessageCounts } from '#protocols/shared/contract/counts.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
 import {
   type EntrySummary,
   type Frozen,
@@ -15,13 +15,13 @@ import {
   writerOf,
   batchSummarySchema,
   summarizeBatch,
-} from '#protocols/contract/summary.ts';
-import { shortDigest } from '#protocols/kit/encoding/digest.ts';
-import type { Batch } from '#protocols/kit/requests/signed-batch.ts';
-import type { Signed } from '#protocols/kit/signatures/signed.ts';
-import { historyOf } from '#protocols/slots/execution.ts';
-import { quorumOf } from '#protocols/slots/setting.ts';
-import { summarizeSlotMessage } from '#protocols/slots/summary.ts';
+} from '#protocols/shared/contract/summary.ts';
+import { shortDigest } from '#protocols/shared/kit/encoding/digest.ts';
+import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
+import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
+import { historyOf } from '#protocols/shared/slots/execution.ts';
+import { quorumOf } from '#protocols/shared/slots/setting.ts';
+import { summarizeSlotMessage } from '#protocols/shared/slots/summary.ts';
 import type { TendermintMessage, Vote } from './messages.ts';
 import { proposerOf } from './rules.ts';
 import type { Height, Lock, TendermintState } from './state.ts';

@@ -1,11 +1,11 @@
 /** Collecting proposals, votes and proofs. These handlers only keep what arrives: `rounds.ts` acts on it. */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { Relevance } from '#protocols/contract/protocol.ts';
-import type { Batch } from '#protocols/kit/requests/signed-batch.ts';
-import type { Signed } from '#protocols/kit/signatures/signed.ts';
-import { relevanceOfCheckpoint } from '#protocols/slots/checkpoints.ts';
-import { digestOf } from '#protocols/slots/messages.ts';
-import { quorumOf } from '#protocols/slots/setting.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Relevance } from '#protocols/shared/contract/protocol.ts';
+import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
+import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
+import { relevanceOfCheckpoint } from '#protocols/shared/slots/checkpoints.ts';
+import { digestOf } from '#protocols/shared/slots/messages.ts';
+import { quorumOf } from '#protocols/shared/slots/setting.ts';
 import type {
   OfRound,
   Precommits,

@@ -11,9 +11,9 @@ import {
   replica,
   replicas,
   type RequestTurn,
-} from '#protocols/contract/events.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { logEvents } from '#protocols/log/events.ts';
+} from '#protocols/shared/contract/events.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { logEvents } from '#protocols/shared/log/events.ts';
 import { reasons } from './reasons.ts';
 
 const change = 'view {view}';

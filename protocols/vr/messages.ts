@@ -1,23 +1,23 @@
 /** The messages of VR, by their names in the paper. The link proves the sender, so no field names it (K9). */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/contract/client.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import type { Frozen } from '#protocols/contract/summary.ts';
+import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Frozen } from '#protocols/shared/contract/summary.ts';
 import {
   constant,
   integerBlock,
   listBlock,
   recordBlock,
   variant,
-} from '#protocols/kit/encoding/binary-blocks.ts';
-import type { Codec } from '#protocols/kit/encoding/binary.ts';
-import { partSchema, wantedSchema } from '#protocols/log/catching-up.ts';
+} from '#protocols/shared/kit/encoding/binary-blocks.ts';
+import type { Codec } from '#protocols/shared/kit/encoding/binary.ts';
+import { partSchema, wantedSchema } from '#protocols/shared/log/catching-up.ts';
 import {
   entriesSchema,
   entryCodec,
   type ForClients,
   forClientsSchemas,
-} from '#protocols/log/messages.ts';
+} from '#protocols/shared/log/messages.ts';
 
 const view = integerSchema;
 const op = integerSchema;

@@ -1,17 +1,17 @@
 /** The normal case (§4.1): the primary orders requests, the backups acknowledge them, and all execute. */
-import type { ClientRequest } from '#protocols/contract/client.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { majorityReached } from '#protocols/contract/quorum.ts';
-import { beginCopy } from '#protocols/log/catching-up.ts';
-import { replaceFrom } from '#protocols/log/durable.ts';
-import { applyCommitted } from '#protocols/log/execution.ts';
-import { entriesFrom, entryAt, lastIndexOf, type LogEntry } from '#protocols/log/log.ts';
+import type { ClientRequest } from '#protocols/shared/contract/client.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { majorityReached } from '#protocols/shared/contract/quorum.ts';
+import { beginCopy } from '#protocols/shared/log/catching-up.ts';
+import { replaceFrom } from '#protocols/shared/log/durable.ts';
+import { applyCommitted } from '#protocols/shared/log/execution.ts';
+import { entriesFrom, entryAt, lastIndexOf, type LogEntry } from '#protocols/shared/log/log.ts';
 import {
   armTimer,
   commitNewsTicks,
   initialLeading,
   type LeaderHooks,
-} from '#protocols/log/state.ts';
+} from '#protocols/shared/log/state.ts';
 import type { Message } from './messages.ts';
 import { addFirstPart, addLaterPart, catchUp } from './state-transfer.ts';
 import {

@@ -1,14 +1,14 @@
 /** Viewstamped Replication as the registry knows it. */
 import * as v from 'valibot';
-import { clientQuerySchema, clientRequestSchema } from '#protocols/contract/client.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import { absentInARow, type Outage } from '#protocols/contract/outage.ts';
-import type { Protocol } from '#protocols/contract/protocol.ts';
-import { majority } from '#protocols/contract/quorum.ts';
-import type { Ticks } from '#protocols/contract/replica.ts';
-import { crashTerms, type Terms, viewTerms } from '#protocols/contract/terms.ts';
-import { seconds } from '#protocols/contract/words.ts';
-import { transfersTimer } from '#protocols/log/transfers.ts';
+import { clientQuerySchema, clientRequestSchema } from '#protocols/shared/contract/client.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { absentInARow, type Outage } from '#protocols/shared/contract/outage.ts';
+import type { Protocol } from '#protocols/shared/contract/protocol.ts';
+import { majority } from '#protocols/shared/contract/quorum.ts';
+import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import { crashTerms, type Terms, viewTerms } from '#protocols/shared/contract/terms.ts';
+import { seconds } from '#protocols/shared/contract/words.ts';
+import { transfersTimer } from '#protocols/shared/log/transfers.ts';
 import { turnOf, vrEvents, type VrNote } from './events.ts';
 import { codec, messageSchema, type VrMessage } from './messages.ts';
 import { createReplica } from './replica.ts';

@@ -1,6 +1,6 @@
 /** Recovery (§4.3): a replica without a disk has lost its memory in a crash, and gets a log back from the others. */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { beginCopy, partFor } from '#protocols/log/catching-up.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { beginCopy, partFor } from '#protocols/shared/log/catching-up.ts';
 import type { Message } from './messages.ts';
 import { addFirstPart } from './state-transfer.ts';
 import { armRepeat, changeRole, note, send, type Vr, type VrState } from './state.ts';

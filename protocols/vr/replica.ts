@@ -1,16 +1,21 @@
 /** One VR replica: passes each event to its handler and returns the effects. */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/contract/client.ts';
-import type { ReasonOf } from '#protocols/contract/events.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { ReplicaContext } from '#protocols/contract/protocol.ts';
-import type { DurableState, Event, OperatorRequest, Replica } from '#protocols/contract/replica.ts';
-import { damage } from '#protocols/kit/damage.ts';
-import { compactIfDue } from '#protocols/log/catching-up.ts';
-import { onForClients, onRequest, updateClients } from '#protocols/log/clients.ts';
-import { loadLog, stoppedIn } from '#protocols/log/durable.ts';
-import { endQuotaPeriod, transfersTimer } from '#protocols/log/transfers.ts';
-import { lastIndexOf } from '#protocols/log/log.ts';
+import { integerSchema } from '#protocols/shared/contract/client.ts';
+import type { ReasonOf } from '#protocols/shared/contract/events.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
+import type {
+  DurableState,
+  Event,
+  OperatorRequest,
+  Replica,
+} from '#protocols/shared/contract/replica.ts';
+import { damage } from '#protocols/shared/kit/damage.ts';
+import { compactIfDue } from '#protocols/shared/log/catching-up.ts';
+import { onForClients, onRequest, updateClients } from '#protocols/shared/log/clients.ts';
+import { loadLog, stoppedIn } from '#protocols/shared/log/durable.ts';
+import { endQuotaPeriod, transfersTimer } from '#protocols/shared/log/transfers.ts';
+import { lastIndexOf } from '#protocols/shared/log/log.ts';
 import type { VrNote } from './events.ts';
 import type { VrMessage } from './messages.ts';
 import {

@@ -2,14 +2,14 @@
  * The rules of Viewstamped Replication as pure functions, to be read beside Liskov and Cowling, "Viewstamped Replication
  * Revisited" (2012). VR numbers are those of this folder's README. A test can replace a rule and see what breaks.
  */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { isMajority, majority, majorityReached } from '#protocols/contract/quorum.ts';
-import type { Ticks } from '#protocols/contract/replica.ts';
-import type { Timing } from '#protocols/contract/timing.ts';
-import { lastIndexOf } from '#protocols/log/log.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { isMajority, majority, majorityReached } from '#protocols/shared/contract/quorum.ts';
+import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import type { Timing } from '#protocols/shared/contract/timing.ts';
+import { lastIndexOf } from '#protocols/shared/log/log.ts';
 import type { Message } from './messages.ts';
 import type { Changing, Offer, Primary, Recovering, VrState } from './state.ts';
-export * from '#protocols/log/rules.ts';
+export * from '#protocols/shared/log/rules.ts';
 
 export type Rules = typeof import('./rules.ts');
 

@@ -2,7 +2,7 @@
  * State transfer (§5.2): a replica fetches a copy of another one's log, part by part. A view change and a recovery get
  * their logs in the same way. All end in `adoptLog`, the only place where the label of the log changes.
  */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import {
   addPart,
   adoptCopy,
@@ -14,8 +14,8 @@ import {
   keepAhead,
   partFor,
   wantedBy,
-} from '#protocols/log/catching-up.ts';
-import { lastIndexOf } from '#protocols/log/log.ts';
+} from '#protocols/shared/log/catching-up.ts';
+import { lastIndexOf } from '#protocols/shared/log/log.ts';
 import type { Message } from './messages.ts';
 import { acknowledge, commitUpTo } from './ordering.ts';
 import {

@@ -1,18 +1,18 @@
 /** The state of one VR replica (Fig. 2 of the paper), its timers, and its label on the disk. */
-import type { ClientId, ReplicaId } from '#protocols/contract/ids.ts';
-import type { ReplicaContext } from '#protocols/contract/protocol.ts';
-import type { Effect, Write } from '#protocols/contract/replica.ts';
-import type { Switch } from '#protocols/contract/switches.ts';
-import type { Copy } from '#protocols/log/catching-up.ts';
-import { stoppedWrite } from '#protocols/log/durable.ts';
-import type { Receivers } from '#protocols/log/transfers.ts';
+import type { ClientId, ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
+import type { Effect, Write } from '#protocols/shared/contract/replica.ts';
+import type { Switch } from '#protocols/shared/contract/switches.ts';
+import type { Copy } from '#protocols/shared/log/catching-up.ts';
+import { stoppedWrite } from '#protocols/shared/log/durable.ts';
+import type { Receivers } from '#protocols/shared/log/transfers.ts';
 import {
   armTimer,
   type LogCore,
   initialLogState,
   type Leading,
   type LogState,
-} from '#protocols/log/state.ts';
+} from '#protocols/shared/log/state.ts';
 import type { VrNote } from './events.ts';
 import type { Message, VrMessage } from './messages.ts';
 import type { Rules } from './rules.ts';

@@ -1,19 +1,23 @@
 /** A VR replica and its messages as a screen shows them, and how many messages VR sends. */
 import * as v from 'valibot';
-import { integerSchema, replicaIdSchema } from '#protocols/contract/client.ts';
-import type { Counts } from '#protocols/contract/counts.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { limits } from '#protocols/contract/limits.ts';
+import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import type { Counts } from '#protocols/shared/contract/counts.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
 import {
   entrySchema,
   type EntrySummary,
   type Frozen,
   type MessageSummary,
   type ReplicaSummary,
-} from '#protocols/contract/summary.ts';
-import { entryAt, type Log } from '#protocols/log/log.ts';
-import type { ForClients } from '#protocols/log/messages.ts';
-import { summarizeEntry, summarizeForClients, summarizeLog } from '#protocols/log/summary.ts';
+} from '#protocols/shared/contract/summary.ts';
+import { entryAt, type Log } from '#protocols/shared/log/log.ts';
+import type { ForClients } from '#protocols/shared/log/messages.ts';
+import {
+  summarizeEntry,
+  summarizeForClients,
+  summarizeLog,
+} from '#protocols/shared/log/summary.ts';
 import type { VrMessage } from './messages.ts';
 import type { Offer, VrState } from './state.ts';
 

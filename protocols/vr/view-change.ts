@@ -2,12 +2,12 @@
  * The view change (§4.2): the replicas leave a view, and the next primary chooses the best log of a majority. It
  * fetches that log, and the backups fetch it from there, as `state-transfer.ts` describes.
  */
-import type { ReasonOf } from '#protocols/contract/events.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import { isMajority } from '#protocols/contract/quorum.ts';
-import { beginCopy, partAfter } from '#protocols/log/catching-up.ts';
-import { lastIndexOf } from '#protocols/log/log.ts';
+import type { ReasonOf } from '#protocols/shared/contract/events.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { isMajority } from '#protocols/shared/contract/quorum.ts';
+import { beginCopy, partAfter } from '#protocols/shared/log/catching-up.ts';
+import { lastIndexOf } from '#protocols/shared/log/log.ts';
 import type { VrNote } from './events.ts';
 import type { Message } from './messages.ts';
 import { acknowledge, becomePrimary, commitUpTo } from './ordering.ts';

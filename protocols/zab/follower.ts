@@ -1,5 +1,5 @@
 /** Phases 1 to 3 at a follower (§IV of the paper, the steps that begin with f). It hears only its own leader. */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import {
   addPart,
   adoptCopy,
@@ -7,8 +7,8 @@ import {
   isComplete,
   keepAhead,
   wantedBy,
-} from '#protocols/log/catching-up.ts';
-import { appendTo, lastIndexOf, termAt } from '#protocols/log/log.ts';
+} from '#protocols/shared/log/catching-up.ts';
+import { appendTo, lastIndexOf, termAt } from '#protocols/shared/log/log.ts';
 import type { Message } from './messages.ts';
 import {
   acceptEpoch,

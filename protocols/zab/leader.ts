@@ -2,9 +2,9 @@
  * Phases 1 to 3 at the leader (§IV of the paper, the steps that begin with ℓ). It only answers: a follower asks again
  * if a message is lost.
  */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { isMajority, majorityReached } from '#protocols/contract/quorum.ts';
-import { partFor } from '#protocols/log/catching-up.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { isMajority, majorityReached } from '#protocols/shared/contract/quorum.ts';
+import { partFor } from '#protocols/shared/log/catching-up.ts';
 import {
   entriesFrom,
   lastIndexOf,
@@ -12,9 +12,9 @@ import {
   termAt,
   type LogEntry,
   type LogPosition,
-} from '#protocols/log/log.ts';
-import { initialLeading, type LeaderHooks } from '#protocols/log/state.ts';
-import type { Wanted } from '#protocols/log/transfers.ts';
+} from '#protocols/shared/log/log.ts';
+import { initialLeading, type LeaderHooks } from '#protocols/shared/log/state.ts';
+import type { Wanted } from '#protocols/shared/log/transfers.ts';
 import { startElection } from './election.ts';
 import type { Message } from './messages.ts';
 import {

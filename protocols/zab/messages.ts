@@ -1,22 +1,22 @@
 /** The messages of Zab, phase by phase. A zxid is a position in the log: its `term` is the epoch. */
 import * as v from 'valibot';
-import { integerSchema as count, replicaIdSchema } from '#protocols/contract/client.ts';
-import type { Frozen } from '#protocols/contract/summary.ts';
+import { integerSchema as count, replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import type { Frozen } from '#protocols/shared/contract/summary.ts';
 import {
   constant,
   integerBlock,
   listBlock,
   recordBlock,
   variant,
-} from '#protocols/kit/encoding/binary-blocks.ts';
-import type { Codec } from '#protocols/kit/encoding/binary.ts';
-import { partSchema, wantedSchema } from '#protocols/log/catching-up.ts';
+} from '#protocols/shared/kit/encoding/binary-blocks.ts';
+import type { Codec } from '#protocols/shared/kit/encoding/binary.ts';
+import { partSchema, wantedSchema } from '#protocols/shared/log/catching-up.ts';
 import {
   entriesSchema,
   entryCodec,
   forClientsSchemas,
   logPositionSchema,
-} from '#protocols/log/messages.ts';
+} from '#protocols/shared/log/messages.ts';
 
 /** Enough to compare two histories. `currentEpoch` is the label: the last epoch whose leader supplied the history. */
 const history = v.strictObject({ currentEpoch: count, lastZxid: logPositionSchema });

@@ -1,12 +1,12 @@
 /** Zab as the registry knows it. */
 import * as v from 'valibot';
-import { clientQuerySchema, clientRequestSchema } from '#protocols/contract/client.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import type { Protocol } from '#protocols/contract/protocol.ts';
-import { majority } from '#protocols/contract/quorum.ts';
-import { crashTerms, type Terms } from '#protocols/contract/terms.ts';
-import { seconds } from '#protocols/contract/words.ts';
-import { transfersTimer } from '#protocols/log/transfers.ts';
+import { clientQuerySchema, clientRequestSchema } from '#protocols/shared/contract/client.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Protocol } from '#protocols/shared/contract/protocol.ts';
+import { majority } from '#protocols/shared/contract/quorum.ts';
+import { crashTerms, type Terms } from '#protocols/shared/contract/terms.ts';
+import { seconds } from '#protocols/shared/contract/words.ts';
+import { transfersTimer } from '#protocols/shared/log/transfers.ts';
 import { zabEvents, type ZabNote } from './events.ts';
 import { codec, messageSchema, type ZabMessage } from './messages.ts';
 import { createReplica } from './replica.ts';

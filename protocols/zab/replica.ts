@@ -1,14 +1,14 @@
 /** One Zab replica: passes each event to its handler and returns the effects. */
 import * as v from 'valibot';
-import { integerSchema, replicaIdSchema } from '#protocols/contract/client.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { ReplicaContext } from '#protocols/contract/protocol.ts';
-import type { DurableState, Event, Replica } from '#protocols/contract/replica.ts';
-import { damage } from '#protocols/kit/damage.ts';
-import { compactIfDue } from '#protocols/log/catching-up.ts';
-import { onForClients, onRequest, updateClients } from '#protocols/log/clients.ts';
-import { loadLog } from '#protocols/log/durable.ts';
-import { endQuotaPeriod, transfersTimer } from '#protocols/log/transfers.ts';
+import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
+import type { DurableState, Event, Replica } from '#protocols/shared/contract/replica.ts';
+import { damage } from '#protocols/shared/kit/damage.ts';
+import { compactIfDue } from '#protocols/shared/log/catching-up.ts';
+import { onForClients, onRequest, updateClients } from '#protocols/shared/log/clients.ts';
+import { loadLog } from '#protocols/shared/log/durable.ts';
+import { endQuotaPeriod, transfersTimer } from '#protocols/shared/log/transfers.ts';
 import {
   hasMajority,
   onInvitation,

@@ -1,13 +1,13 @@
 /** The safety rules of Zab, to be read beside the paper (Junqueira, Reed and Serafini, DSN 2011, section IV). */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import { majority, majorityReached } from '#protocols/contract/quorum.ts';
-import type { Write } from '#protocols/contract/replica.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { majority, majorityReached } from '#protocols/shared/contract/quorum.ts';
+import type { Write } from '#protocols/shared/contract/replica.ts';
 import type { History } from './messages.ts';
 import type { ZabEffect, ZabState } from './state.ts';
-export * from '#protocols/log/rules.ts';
+export * from '#protocols/shared/log/rules.ts';
 /** ZB7: a proposal gets the next zxid: the epoch of its leader, and the next index. */
-export { appendTo as propose } from '#protocols/log/log.ts';
+export { appendTo as propose } from '#protocols/shared/log/log.ts';
 
 export type Rules = typeof import('./rules.ts');
 

@@ -1,18 +1,18 @@
 /** The state of one Zab replica. The layer's `currentTerm` is the paper's `acceptedEpoch`. */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { ReplicaContext } from '#protocols/contract/protocol.ts';
-import type { Effect, Ticks, Write } from '#protocols/contract/replica.ts';
-import type { Timing } from '#protocols/contract/timing.ts';
-import type { Copy } from '#protocols/log/catching-up.ts';
-import { applyCommitted } from '#protocols/log/execution.ts';
-import type { Receivers } from '#protocols/log/transfers.ts';
-import { lastIndexOf, lastPositionOf, type LogPosition } from '#protocols/log/log.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
+import type { Effect, Ticks, Write } from '#protocols/shared/contract/replica.ts';
+import type { Timing } from '#protocols/shared/contract/timing.ts';
+import type { Copy } from '#protocols/shared/log/catching-up.ts';
+import { applyCommitted } from '#protocols/shared/log/execution.ts';
+import type { Receivers } from '#protocols/shared/log/transfers.ts';
+import { lastIndexOf, lastPositionOf, type LogPosition } from '#protocols/shared/log/log.ts';
 import {
   initialLogState,
   type Leading,
   type LogCore,
   type LogState,
-} from '#protocols/log/state.ts';
+} from '#protocols/shared/log/state.ts';
 import type { ZabNote } from './events.ts';
 import type { History, Message, ZabMessage } from './messages.ts';
 import type { Rules } from './rules.ts';

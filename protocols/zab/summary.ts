@@ -1,11 +1,11 @@
 /** A Zab replica and its messages as a screen shows them, and how its messages are counted. */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/contract/client.ts';
-import type { Counts } from '#protocols/contract/counts.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { MessageSummary, ReplicaSummary } from '#protocols/contract/summary.ts';
-import type { ForClients } from '#protocols/log/messages.ts';
-import { summarizeForClients, summarizeLog } from '#protocols/log/summary.ts';
+import { integerSchema } from '#protocols/shared/contract/client.ts';
+import type { Counts } from '#protocols/shared/contract/counts.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { MessageSummary, ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { ForClients } from '#protocols/shared/log/messages.ts';
+import { summarizeForClients, summarizeLog } from '#protocols/shared/log/summary.ts';
 import { supportersOf } from './election.ts';
 import type { ZabMessage } from './messages.ts';
 import { phases, type ZabState } from './state.ts';

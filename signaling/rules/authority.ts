@@ -13,8 +13,8 @@
  */
 import { hexToBytes } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
-import type { MemberId } from '#protocols/contract/ids.ts';
-import { isAcceptableKey, memberIdOf } from '#protocols/contract/keys.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { isAcceptableKey, memberIdOf } from '#protocols/shared/contract/keys.ts';
 
 /** With these limits the longest order has 53 kB, and fits into one message to the signaling server. */
 export const authorityLimits = {

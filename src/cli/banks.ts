@@ -1,8 +1,8 @@
 /** `npm run banks`: transfers and audits between two clusters under random faults. */
-import { hasLog } from '#protocols/contract/protocol.ts';
-import { bankBugs, type BankBug } from '#protocols/programs/bank/testing/bugs.ts';
+import { hasLog } from '#protocols/shared/contract/protocol.ts';
+import { bankBugs, type BankBug } from '#features/banks/program/testing/bugs.ts';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
-import { runBankStorm, type BankStormOptions } from '#lib/simulator/banking/storm.ts';
+import { runBankStorm, type BankStormOptions } from '#features/banks/simulation/storm.ts';
 import { integer, oneOf, parsed, range } from './command-line.ts';
 import { runCommand } from './command.ts';
 

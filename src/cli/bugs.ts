@@ -1,10 +1,10 @@
 /** `npm run bugs`: searches for each planted bug. */
 import { bugsArguments } from './simulation/arguments.ts';
-import type { Finder } from '#lib/simulator/bug-lab.ts';
+import type { Finder } from '#runtime/simulator/bug-lab.ts';
 import type { Hunted } from './simulation/bugs-job.ts';
 import { runCommand } from './command.ts';
 import { workOver } from './simulation/jobs.ts';
-import { shortIds } from '#lib/simulator/story.ts';
+import { shortIds } from '#runtime/simulator/story.ts';
 
 const usage = `Usage: npm run bugs -- [options]
 

@@ -1,7 +1,7 @@
 /** A thread of a command: see `threadsFor`. */
 import { parentPort, workerData } from 'node:worker_threads';
 import { processorNow } from './command.ts';
-import { serve, type SupervisedJob } from '#lib/budget/supervisor.ts';
+import { serve, type SupervisedJob } from '#runtime/budget/supervisor.ts';
 
 type AnyJob = SupervisedJob<unknown, unknown, unknown>;
 

@@ -1,9 +1,9 @@
 /** What all commands share: their output, their errors, and how they read a stranger's file. For Node only. */
 import { closeSync, openSync, readSync } from 'node:fs';
 import { Worker } from 'node:worker_threads';
-import { mebibytes, OverBudget } from '#lib/budget/limits.ts';
-import type { FromThread, Thread } from '#lib/budget/supervisor.ts';
-import type { Now } from '#lib/budget/time.ts';
+import { mebibytes, OverBudget } from '#runtime/budget/limits.ts';
+import type { FromThread, Thread } from '#runtime/budget/supervisor.ts';
+import type { Now } from '#runtime/budget/time.ts';
 import { asksForHelp } from './setup/terminal.mjs';
 
 /** The command line or its file is invalid; the message is a sentence that says why. */

@@ -1,8 +1,12 @@
 /** `npm run printer`: the lock, sessions, watches and the printer under random faults. */
-import { hasLog } from '#protocols/contract/protocol.ts';
+import { hasLog } from '#protocols/shared/contract/protocol.ts';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
-import { printingBugs, type PrintingBug } from '#lib/simulator/printing/bugs.ts';
-import { runStorm, type StormOptions, type StormOutcome } from '#lib/simulator/printing/storm.ts';
+import { printingBugs, type PrintingBug } from '#features/printer/simulation/bugs.ts';
+import {
+  runStorm,
+  type StormOptions,
+  type StormOutcome,
+} from '#features/printer/simulation/storm.ts';
 import { integer, oneOf, parsed, range } from './command-line.ts';
 import { runCommand } from './command.ts';
 

@@ -7,11 +7,11 @@ import {
   runCommand,
   threadsFor,
 } from './command.ts';
-import { budgets } from '#lib/budget/limits.ts';
-import { codeVersionNow } from '#lib/replay/code-version.ts';
-import type { ForeignCode, Tried } from '#lib/replay/jobs.ts';
-import { tryRun } from '#lib/replay/trial.ts';
-import type { ReplayWords } from '#lib/replay/words.ts';
+import { budgets } from '#runtime/budget/limits.ts';
+import { codeVersionNow } from '#runtime/replay/code-version.ts';
+import type { ForeignCode, Tried } from '#runtime/replay/jobs.ts';
+import { tryRun } from '#runtime/replay/trial.ts';
+import type { ReplayWords } from '#runtime/replay/words.ts';
 
 const usage = `Usage: npm run replay -- <file>
 
@@ -27,7 +27,7 @@ async function main(args: readonly string[]): Promise<number> {
   }
   const file = readFile(name, budgets.run.bytesMax);
   const code = codeVersionNow();
-  const start = threadsFor(new URL('../lib/replay/jobs.ts', import.meta.url), 'replayJob');
+  const start = threadsFor(new URL('../lib/runtime/replay/jobs.ts', import.meta.url), 'replayJob');
   const play = (foreignCode: ForeignCode): Promise<Tried> =>
     tryRun(start, { file, code, foreignCode }, { told: progressPrinter('Playing') }).catch(
       (error: Error) => Promise.reject(new BadArguments(error.message)),

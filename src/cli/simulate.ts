@@ -2,11 +2,11 @@
 import { writeFileSync } from 'node:fs';
 import { print, runCommand, warn } from './command.ts';
 import { simulateArguments, type SimulateArguments } from './simulation/arguments.ts';
-import { campaign, explainFirst } from '#lib/simulator/campaign.ts';
+import { campaign, explainFirst } from '#runtime/simulator/campaign.ts';
 import { campaignOver } from './simulation/jobs.ts';
 import { figuresOf, reportOf, type Spent } from './simulation/report.ts';
 import { playScript } from './simulation/script-file.ts';
-import type { RunSummary } from '#lib/simulator/summary.ts';
+import type { RunSummary } from '#runtime/simulator/summary.ts';
 
 const usage = `Usage: npm run simulate -- [options]
 

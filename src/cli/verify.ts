@@ -7,9 +7,13 @@ import {
   readFile,
   runCommand,
 } from './command.ts';
-import { budgets, grouped, OverBudget } from '#lib/budget/limits.ts';
-import { facilitatorOf } from '#lib/replay/verify/genesis-line.ts';
-import { checkTranscript, nameOf, type TranscriptFindings } from '#lib/replay/verify/transcript.ts';
+import { budgets, grouped, OverBudget } from '#runtime/budget/limits.ts';
+import { facilitatorOf } from '#runtime/replay/verify/genesis-line.ts';
+import {
+  checkTranscript,
+  nameOf,
+  type TranscriptFindings,
+} from '#runtime/replay/verify/transcript.ts';
 
 const usage = `Usage: npm run verify -- <file> [--seconds 600]
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import Failed from '#lib/ui/site/Failed.svelte';
+  import Failed from '#ui/base/site/Failed.svelte';
 </script>
 
 <Failed />

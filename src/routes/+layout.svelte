@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import AppLoader from '#lib/ui/app/AppLoader.svelte';
-  import Upkeep from '#lib/ui/upgrade/Upkeep.svelte';
+  import AppLoader from '#app/shell/AppLoader.svelte';
+  import Upkeep from '#ui/base/upgrade/Upkeep.svelte';
 
   const { children }: { children: Snippet } = $props();
 </script>

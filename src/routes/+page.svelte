@@ -1,5 +1,5 @@
 <script lang="ts">
-  import HomePage from '#lib/ui/app/HomePage.svelte';
+  import HomePage from '#app/shell/HomePage.svelte';
 </script>
 
 <HomePage />

@@ -6,10 +6,10 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, expect, test } from 'vitest';
 import { printable } from '#cli/command.ts';
-import { textOf } from '#lib/room/recording/text.ts';
+import { textOf } from '#runtime/room/recording/text.ts';
 import type { Life } from '../protocols/fixtures/lives.ts';
-import { fileOf, recorded, run } from '../replay/saved.ts';
-import { endless, script, start, wide, withPast } from '../budget/scripts.ts';
+import { fileOf, recorded, run } from '../runtime/replay/saved.ts';
+import { endless, script, start, wide, withPast } from '../runtime/budget/scripts.ts';
 import { isFullSize, size } from '../setup/size.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'budget-'));

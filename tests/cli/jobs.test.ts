@@ -1,7 +1,7 @@
 /** A campaign has the same results in one and in several processes. */
 import { expect, test } from 'vitest';
 import { simulateArguments } from '#cli/simulation/arguments.ts';
-import { campaign } from '#lib/simulator/campaign.ts';
+import { campaign } from '#runtime/simulator/campaign.ts';
 import { campaignOver, workOver } from '#cli/simulation/jobs.ts';
 import { present } from '../setup/present.ts';
 import { isFullSize } from '../setup/size.ts';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { judgeArguments } from '#cli/judging/arguments.ts';
 import type { JudgedFile } from '#cli/judging/judge-file.ts';
-import { codeInLink } from '#lib/judge/link.ts';
+import { codeInLink } from '#features/own-code/judge/link.ts';
 import { sampleSource } from '#protocols/own/sample.ts';
 import { present } from '../setup/present.ts';
 import { isFullSize } from '../setup/size.ts';

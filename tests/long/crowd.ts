@@ -1,7 +1,7 @@
 /**
  * A room of many tabs in one browser. Only one is visible, so that the tabs slow each other down as little as possible.
  */
-import type { CountsView } from '#lib/ui/measure/meter.ts';
+import type { CountsView } from '#ui/cluster/measure/meter.ts';
 import type { LongBrowser } from './browser.ts';
 import type { LongOptions } from './main.ts';
 import type { Report } from './report.ts';

@@ -4,7 +4,7 @@
  * seat writes at each crash, and the check prints how long the answer takes. It can read only the disks and votes of
  * Raft, so for other protocols it judges nothing but the pages' errors.
  */
-import { profiles } from '#protocols/contract/timing.ts';
+import { profiles } from '#protocols/shared/contract/timing.ts';
 import { LongBrowser } from './browser.ts';
 import type { LongOptions } from './main.ts';
 import type { ClockSample } from './probe/types.ts';

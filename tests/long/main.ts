@@ -1,7 +1,7 @@
 /** `npm run long`: runs one of the long checks. */
 import { integer, oneOf, parsed } from '#cli/command-line.ts';
 import { BadArguments, runCommand } from '#cli/command.ts';
-import { profiles, type ProfileName } from '#protocols/contract/timing.ts';
+import { profiles, type ProfileName } from '#protocols/shared/contract/timing.ts';
 import { away } from './away.ts';
 import { protocolNames, type ProtocolName } from '#protocols/registry.ts';
 import { besideFlood } from './flood.ts';

@@ -2,7 +2,7 @@
  * People print page after page, and nobody falls asleep. So no page may be mixed or cut short, and no session may end:
  * neither in hidden tabs, whose timers the browser slows, nor in a full room.
  */
-import { linesPerPage, type Paper } from '#protocols/programs/lock/paper.ts';
+import { linesPerPage, type Paper } from '#features/printer/program/paper.ts';
 import { LongBrowser, names } from './browser.ts';
 import { gatherCrowd } from './crowd.ts';
 import type { LongOptions } from './main.ts';

@@ -3,11 +3,11 @@
  * second one a replica crashes and restarts under load; where messages are signed, another one begins to lie.
  */
 import { protocols, type ProtocolName } from '#protocols/registry.ts';
-import { replay } from '#lib/replay/replay.ts';
-import { replayWords, type ReplayWords } from '#lib/replay/words.ts';
-import type { RunLine } from '#lib/room/recording/lines.ts';
-import type { Bytes } from '#lib/mesh/framing.ts';
-import { gzip, joined, lineOf } from '#lib/room/recording/text.ts';
+import { replay } from '#runtime/replay/replay.ts';
+import { replayWords, type ReplayWords } from '#runtime/replay/words.ts';
+import type { RunLine } from '#runtime/room/recording/lines.ts';
+import type { Bytes } from '#runtime/mesh/framing.ts';
+import { gzip, joined, lineOf } from '#runtime/room/recording/text.ts';
 import { lightLaunch } from '../setup/chromium.ts';
 import { harnessOf, withLog } from '../protocols/fixtures/harnesses.ts';
 import { LongBrowser } from './browser.ts';

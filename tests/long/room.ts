@@ -1,5 +1,5 @@
 /** A room of real tabs: opens it, puts it under load, waits until it is idle, and collects the evidence. */
-import type { ProfileName } from '#protocols/contract/timing.ts';
+import type { ProfileName } from '#protocols/shared/contract/timing.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
 import type { Evidence, Status } from './probe/types.ts';
 import { sleep, until, type Tab } from './tab.ts';

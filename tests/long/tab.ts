@@ -1,5 +1,5 @@
 /** A tab of a running room, controlled by a check. */
-import type { ProfileName } from '#protocols/contract/timing.ts';
+import type { ProfileName } from '#protocols/shared/contract/timing.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
 import type {
   Evidence,

@@ -20,7 +20,9 @@ export interface Subject {
   readonly protocols: readonly string[];
 }
 
-const layers = ['log', 'slots', 'instances', 'kit/agreement', 'client'];
+const layers = ['log', 'slots', 'instances', 'kit/agreement', 'client'].map(
+  (name) => `shared/${name}`,
+);
 
 export const textOf = (file: string): string => readFileSync(join(root, file), 'utf8');
 
@@ -47,7 +49,7 @@ async function protocolsByFolder(): Promise<Map<string, string[]>> {
 export async function allSubjects(): Promise<Subject[]> {
   const folders = await protocolsByFolder();
   const names = [...folders.keys(), ...layers];
-  const tests = ['tests/protocols', 'tests/simulator', 'tests/ui']
+  const tests = ['tests/protocols', 'tests/runtime/simulator', 'tests/ui']
     .flatMap(filesIn)
     .filter((path) => /(?<!\.browser)\.test\.ts$/.test(path));
   const testsFor = (name: string) =>
@@ -71,7 +73,7 @@ export async function allSubjects(): Promise<Subject[]> {
       'withoutLog',
     ];
     const isMentioned = (path: string) => mentions.some((word) => textOf(path).includes(word));
-    const ownTests = testsFor(name).filter((path) => !path.startsWith('tests/simulator/'));
+    const ownTests = testsFor(name).filter((path) => !path.startsWith('tests/runtime/simulator/'));
     const others = [...[name, ...users].flatMap(testsFor), ...common.filter(isMentioned)];
     const otherTests = [...new Set(others)].filter((path) => !ownTests.includes(path));
     return { name, files: honestFiles(name), ownTests, otherTests, protocols };

@@ -11,12 +11,12 @@ import {
   replica,
   replicas,
   textField,
-} from '#protocols/contract/events.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
+} from '#protocols/shared/contract/events.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { hotStuffEvents } from '#protocols/hotstuff/events.ts';
 import { pbftEvents } from '#protocols/pbft/events.ts';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
-import { lessonNamed } from '#lib/lessons/content/index.ts';
+import { lessonNamed } from '#features/workshop/lessons/content/index.ts';
 import { r, roster } from './fixtures/ids.ts';
 import { nonEmpty } from '../setup/present.ts';
 

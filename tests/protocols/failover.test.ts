@@ -1,11 +1,11 @@
 /** A client waits no longer than the protocol needs to replace its leader. */
 import { describe, expect, test } from 'vitest';
-import { type ScriptAction, quietWorld } from '#protocols/checking/schedule.ts';
-import { timersPerRetry } from '#protocols/client/core.ts';
-import { type ProfileName, profiles } from '#protocols/contract/timing.ts';
+import { type ScriptAction, quietWorld } from '#protocols/shared/checking/schedule.ts';
+import { timersPerRetry } from '#protocols/shared/client/core.ts';
+import { type ProfileName, profiles } from '#protocols/shared/contract/timing.ts';
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
-import type { ClientCall } from '#lib/simulator/clients.ts';
-import { Simulation } from '#lib/simulator/simulation.ts';
+import type { ClientCall } from '#runtime/simulator/clients.ts';
+import { Simulation } from '#runtime/simulator/simulation.ts';
 import { injectInto, must, runUntil } from './fixtures/driving.ts';
 import { harnessOf, withLog } from './fixtures/harnesses.ts';
 import { put } from './fixtures/ids.ts';

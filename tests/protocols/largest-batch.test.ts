@@ -4,8 +4,12 @@
  */
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
-import { limits } from '#protocols/contract/limits.ts';
-import { batchSchema, firstBatch, type Batch } from '#protocols/kit/requests/signed-batch.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import {
+  batchSchema,
+  firstBatch,
+  type Batch,
+} from '#protocols/shared/kit/requests/signed-batch.ts';
 import type { Block, Certificate, HotStuffMessage, Vote } from '#protocols/hotstuff/messages.ts';
 import { hotStuff } from '#protocols/hotstuff/protocol.ts';
 import type { Commit, PbftMessage } from '#protocols/pbft/messages.ts';
@@ -17,7 +21,7 @@ import type {
   TendermintMessage,
 } from '#protocols/tendermint/messages.ts';
 import { tendermint } from '#protocols/tendermint/protocol.ts';
-import { Envelopes } from '#lib/host/envelopes.ts';
+import { Envelopes } from '#runtime/host/envelopes.ts';
 import { put, r, roster } from './fixtures/ids.ts';
 import { blockOf, proposalOf, timeouts } from './hotstuff/statements.ts';
 import { signed, signedRequest } from './pbft/statements.ts';

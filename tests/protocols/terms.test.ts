@@ -1,6 +1,6 @@
 /** The terms that screens take from a protocol. */
 import { describe, expect, test } from 'vitest';
-import { typesIn } from '#protocols/checking/harness.ts';
+import { typesIn } from '#protocols/shared/checking/harness.ts';
 import { pbft } from '#protocols/pbft/protocol.ts';
 import type { AppendEntries, RaftMessage, RequestVote } from '#protocols/raft/messages.ts';
 import { raft } from '#protocols/raft/protocol.ts';

@@ -1,9 +1,9 @@
 /** A room with its people in a simulated world. Written stories and the fuzzer both begin here. */
-import type { ProfileName } from '#protocols/contract/timing.ts';
+import type { ProfileName } from '#protocols/shared/contract/timing.ts';
 import type { RoomProtocolName } from '#protocols/registry.ts';
-import { roomHash } from '#lib/ui/addresses/addresses.ts';
-import type { Orders } from '#lib/ui/facilitator/orders.ts';
-import type { CommandLine } from '#lib/ui/model/story/commands.ts';
+import { roomHash } from '#ui/base/addresses/addresses.ts';
+import type { Orders } from '#ui/panels/facilitator/orders.ts';
+import type { CommandLine } from '#ui/cluster/model/story/commands.ts';
 import { Person } from './person.ts';
 import type { DeviceTraits } from './world/device.ts';
 import { roomsAddress } from './world/tab.ts';

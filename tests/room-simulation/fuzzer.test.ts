@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { afterEach, expect, test, vi } from 'vitest';
 import { roomProtocolNames } from '#protocols/registry.ts';
 import { BadArguments } from '#cli/command.ts';
-import { TabControls } from '#lib/room/controls.ts';
+import { TabControls } from '#runtime/room/controls.ts';
 import { present } from '../setup/present.ts';
 import { isFullSize, size } from '../setup/size.ts';
 import { planOfText, protocolOf, textOfPlan } from './fuzzer/plan.ts';

@@ -1,10 +1,10 @@
 /** Somebody with one device in a simulated room, who does what the screen asks for. */
-import type { HallGuest } from '#lib/hall/guest.ts';
-import type { RoomSession } from '#lib/room/session.ts';
-import { founderIn } from '#lib/ui/addresses/addresses.ts';
-import type { TabPlace } from '#lib/ui/app/place.ts';
-import type { RoomScreen } from '#lib/ui/room/room-screen.svelte.ts';
-import type { RoomView } from '#lib/ui/room/view.ts';
+import type { HallGuest } from '#runtime/hall/guest.ts';
+import type { RoomSession } from '#runtime/room/session.ts';
+import { founderIn } from '#ui/base/addresses/addresses.ts';
+import type { TabPlace } from '#app/shell/place.ts';
+import type { RoomScreen } from '#app/room/room-screen.svelte.ts';
+import type { RoomView } from '#ui/screens/room/view.ts';
 import type { Browser } from './world/browser.ts';
 import type { Device } from './world/device.ts';
 import { Tab } from './world/tab.ts';

@@ -1,11 +1,11 @@
 /** A lecturer's screens: the own agenda, and then a hall of 300 with its wall, a guest and the remote. */
 import type { Page } from '@playwright/test';
-import { twoAreLeft } from '#lib/lessons/content/crashes/two-are-left.ts';
+import { twoAreLeft } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
 import { ScriptedGuest } from '../bench/live/hall/scripts.ts';
 import { makeAgenda, startRoomWithAgenda } from '../e2e/helpers/agenda.ts';
 import { expect } from '../e2e/helpers/expect.ts';
 import { enterHall, hallSwitch, placeForScripts } from '../e2e/helpers/hall.ts';
-import { answerOf } from '../lessons/words.ts';
+import { answerOf } from '../features/workshop/lessons/words.ts';
 import { pairRemote } from '../e2e/helpers/remote.ts';
 import { lever, press } from '../e2e/helpers/room.ts';
 import type { Camera, Tour } from './camera.ts';

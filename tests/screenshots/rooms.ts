@@ -1,5 +1,5 @@
 /** The screens of rooms with real tabs. Their timing differs from run to run, so all their names begin with `live-`. */
-import { twoAreLeft } from '#lib/lessons/content/crashes/two-are-left.ts';
+import { twoAreLeft } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
 import { inMenu, menu, order } from '../e2e/helpers/controls.ts';
 import { lie, waitForPrimary } from '../e2e/helpers/forensics.ts';
 import {

@@ -1,8 +1,8 @@
 /** The screens that need no room. Simulated clusters stand still at a fixed moment, so their pictures are exact. */
 import type { Page } from '@playwright/test';
 import { families, type ProtocolName } from '#protocols/registry.ts';
-import { scriptLink } from '#lib/simulator/scripts/script-link.ts';
-import { atWork, scenarioNamed } from '#lib/ui/alone/scenarios.ts';
+import { scriptLink } from '#runtime/simulator/scripts/script-link.ts';
+import { atWork, scenarioNamed } from '#ui/screens/alone/scenarios.ts';
 import { fileMenu, setText, withoutHeartbeats } from '../e2e/helpers/code.ts';
 import { control } from '../e2e/helpers/controls.ts';
 import { lever, myLinks, press } from '../e2e/helpers/room.ts';

@@ -1,266 +1,76 @@
-/** Defines which folder may import which. */
+/** Defines which folder may import which, and how an import is written. */
 import { posix } from 'node:path';
 import ts from 'typescript';
 import { at, nodesOf, type Source } from './sources.ts';
 
-/** The area of each file: the longest matching path prefix counts. */
-const areas = {
-  'protocols/contract/ids.ts': 'ids',
-  'protocols/contract/keys.ts': 'ids',
-  'protocols/contract/': 'core',
-  'protocols/kit/': 'core',
-  'protocols/client/': 'core',
-  'protocols/checking/': 'core',
-  'protocols/programs/': 'core',
-  'protocols/byzantine/': 'byzantine',
-  'protocols/log/': 'log',
-  'protocols/slots/': 'slots',
-  'protocols/instances/': 'instances',
-  'protocols/registry.ts': 'registry',
-  'protocols/more.ts': 'registry',
-  'signaling/rules/messages.ts': 'signaling schema',
-  'signaling/rules/names.ts': 'signaling schema',
-  'signaling/rules/authority.ts': 'signaling schema',
-  'signaling/rules/': 'signaling rules',
-  'signaling/': 'signaling',
-  'src/lib/budget/': 'budget',
-  'src/lib/version/': 'version',
-  'src/lib/controls/': 'controls',
-  'src/lib/host/': 'host',
-  'src/lib/sandbox/': 'sandbox',
-  'src/lib/printing/': 'printing',
-  'src/lib/banking/': 'banking',
-  'src/lib/lie/': 'lie',
-  'src/lib/simulator/': 'simulator',
-  'src/lib/platform/platform.ts': 'platform interface',
-  'src/lib/platform/': 'platform',
-  // These choose the browser's platform. All other code of a tab or a room is given one.
-  'src/lib/tab/client/client.worker.ts': 'worker',
-  'src/lib/tab/replica/replica.worker.ts': 'worker',
-  'src/lib/room/entry/preflight.ts': 'preflight',
-  // It fetches the workers ahead.
-  'src/lib/tab/programs.ts': 'worker',
-  'src/lib/tab/clock': 'clock',
-  'src/lib/tab/': 'tab',
-  'src/lib/mesh/farewells.ts': 'transport',
-  'src/lib/mesh/transport.ts': 'transport',
-  'src/lib/mesh/': 'mesh',
-  'src/lib/lessons/content/': 'lessons',
-  'src/lib/lessons/': 'lesson engine',
-  'src/lib/hall/': 'hall',
-  'src/lib/room/': 'room',
-  'src/lib/replay/': 'replay',
-  'src/lib/judge/': 'judge',
-  'src/cli/': 'cli',
-  'src/': 'routes',
-} as const;
-
-const pure = ['ids', 'core'];
-/** The registry has only the outline of students' files. */
-const files = ['sandbox', 'protocol own'];
-const links = ['controls', 'platform interface', 'clock', 'transport', 'mesh'];
-const live = [
-  ...pure,
-  ...links,
-  'version',
-  'budget',
-  'host',
-  'sandbox',
-  'printing',
-  'banking',
-  'lie',
-  'tab',
-  'registry',
-  'signaling schema',
-];
-const belowScreens = [
-  ...live,
-  'platform',
-  'simulator',
-  'hall',
-  'room',
-  'worker',
-  'preflight',
-  'replay',
-  'judge',
-  'lesson engine',
-  'lessons',
-];
-
-/** The folders of src/lib/ui. Each may import only those before it, so there is no cycle. A new folder needs a place. */
-const uiFeatures = [
-  // What all screens share.
-  'translation',
-  'kit',
-  'scene',
-  'site',
-  'upgrade',
-  'share',
-  'editor',
-  'addresses',
-  'model',
-  // Parts of screens.
-  'status',
-  'time',
-  'protocols',
-  'lies',
-  'stage',
-  'wall',
-  'diagram',
-  'measure',
-  'bots',
-  'controls',
-  'epoch',
-  'facilitator',
-  'people',
-  'layout',
-  // Whole screens.
-  'lobby',
-  'own-file',
-  'alone',
-  'code',
-  'own-lie',
-  'saved-run',
-  'printer',
-  'banks',
-  'learn',
-  'results',
-  'lessons',
-  'hall',
-  'agenda',
-  'remote',
-  'embed',
-  'room',
-  'exhibits',
-  'protocol-pages',
-  'preflight',
-  'entry',
-  'home',
-  'app',
-].map((folder) => `ui/${folder}`);
-
-const uiBefore = (feature: string): string[] => uiFeatures.slice(0, uiFeatures.indexOf(feature));
-const uiRows = Object.fromEntries(
-  uiFeatures.map((feature) => [feature, [...belowScreens, ...uiBefore(feature)]]),
-);
-
 /**
- * The areas that each area may import besides itself. Each protocol's folder and each protocol's picture is its own area.
+ * A file may import from its own folder in this table, and from the lines above it. Folders on one line do not import
+ * each other. `*` stands for each subfolder. Files outside the table, such as tests, may import everything.
  */
-const allowed: Readonly<Record<string, readonly string[]>> = {
-  ids: ['core'],
-  core: ['ids'],
-  byzantine: pure,
-  log: pure,
-  slots: pure,
-  instances: pure,
-  'a protocol': [...pure, 'byzantine', 'log', 'slots', 'instances'],
-  registry: [...pure, 'a protocol'],
-  'signaling schema': ['ids'],
-  'signaling rules': ['ids', 'signaling schema'],
-  signaling: ['ids', 'signaling schema', 'signaling rules'],
-  host: pure,
-  sandbox: [...pure, 'version'],
-  lie: [...pure, 'byzantine', 'slots', 'budget', 'host'],
-  version: [],
-  budget: ['version'],
-  controls: pure,
-  printing: [...pure, 'host'],
-  banking: [...pure, 'host'],
-  simulator: [...pure, 'budget', 'host', 'printing', 'banking', 'registry', 'byzantine'],
-  'platform interface': ['host', 'clock', 'tab', 'mesh'],
-  platform: ['platform interface', 'version', 'host', 'clock', 'tab', 'worker', 'mesh'],
-  worker: ['platform', 'tab'],
-  preflight: ['platform', 'clock', 'tab', 'mesh', 'room'],
-  clock: [...pure, 'platform interface'],
-  transport: pure,
-  // A replica's worker gives its messages to the page in the mesh's format.
-  tab: [
-    ...pure,
-    ...files,
-    'version',
-    'budget',
-    'controls',
-    'host',
-    'platform interface',
-    'clock',
-    'transport',
-    'registry',
-    'byzantine',
-    'lie',
-  ],
-  mesh: [...pure, 'controls', 'clock', 'transport'],
-  // Without our own server, one of the tabs hosts signaling by the same rules.
-  room: [...live, ...files, 'signaling rules', 'lesson engine', 'hall'],
-  // A guest's page loads no protocol and no room.
-  hall: [...pure, 'host', 'clock', 'signaling schema', 'signaling rules', 'lesson engine'],
-  'lesson engine': [...pure, 'controls', 'printing', 'registry'],
-  lessons: [...pure, 'lesson engine'],
-  replay: [...live, 'room'],
-  judge: [...pure, 'version', 'budget', 'host', 'simulator', 'sandbox', 'a protocol'],
-  cli: [...pure, 'registry', 'budget', 'simulator', 'replay', 'judge', 'signaling'],
-  ...uiRows,
-  // Screens reach a protocol's picture only through ui/protocols/registry.ts, which loads it on demand.
-  'a picture': [...belowScreens, ...uiBefore('ui/protocols'), 'ui/protocols'],
-  'ui/protocols': [...belowScreens, ...uiBefore('ui/protocols'), 'a picture'],
-  // The editor gets the declarations of a student's file.
-  'ui/code': [...belowScreens, ...uiBefore('ui/code'), 'protocol own'],
-  // An exhibit plays the rules of one protocol.
-  'ui/exhibits': [...belowScreens, ...uiBefore('ui/exhibits'), 'a protocol', 'a picture'],
-  'ui/own-file': [...belowScreens, ...uiBefore('ui/own-file'), ...files],
-  routes: ['registry', ...uiFeatures],
-};
-
-/** The packages that pure code may import. */
-const purePackages = /^(valibot|@noble\/)/;
-const packages: Readonly<Record<string, RegExp>> = {
-  signaling: /^(node:|ws$|peer$|sirv$|uqr$|vite$|valibot$|ioredis$|pino$|@noble\/)/,
-  'signaling schema': purePackages,
-  'signaling rules': purePackages,
-};
-
-/** Folders beside the protocols and their pictures that do not belong to one protocol. */
-const sharedFolders = [
-  'contract',
-  'kit',
-  'scene',
-  'client',
-  'programs',
-  'checking',
-  'byzantine',
-  'log',
-  'slots',
-  'instances',
+const layers = [
+  ['protocols/shared/'],
+  ['protocols/*/'],
+  ['protocols/', 'signaling/'],
+  ['src/lib/runtime/'],
+  ['src/lib/ui/base/'],
+  ['src/lib/ui/cluster/'],
+  ['src/lib/ui/panels/'],
+  ['src/lib/ui/screens/'],
+  ['src/lib/features/printer/', 'src/lib/features/banks/', 'src/lib/features/own-code/'],
+  ['src/lib/features/workshop/'],
+  ['src/lib/features/reference/'],
+  ['src/lib/app/'],
+  ['src/'],
 ];
 
-export function areaOf(path: string): string {
-  const folder = /^(protocols|src\/lib\/ui\/protocols)\/([^/]+)\//.exec(path);
-  if (folder && !sharedFolders.includes(folder[2] ?? '')) {
-    return `${folder[1] === 'protocols' ? 'protocol' : 'picture of'} ${folder[2]}`;
+interface Layer {
+  /** The folder, with `*` filled in. */
+  readonly folder: string;
+  readonly line: number;
+}
+
+/** The first folder of the table that holds `path`; `null` if none does. */
+export function layerOf(path: string): Layer | null {
+  for (const [line, folders] of layers.entries()) {
+    for (const pattern of folders) {
+      const folder = new RegExp(`^${pattern.replace('*', '[^/]+')}`).exec(path)?.[0];
+      if (folder) return { folder, line };
+    }
   }
-  const feature = /^src\/lib\/(ui\/[^/]+)\//.exec(path)?.[1];
-  if (feature) return feature;
-  const prefixes = Object.entries(areas).filter(([prefix]) => path.startsWith(prefix));
-  const [longest] = prefixes.sort(([a], [b]) => b.length - a.length);
-  return longest ? longest[1] : 'tests and tools';
+  return null;
 }
 
-/** The area's row in the table. */
-const kindOf = (area: string): string =>
-  area.replace(/^protocol .*/, 'a protocol').replace(/^picture of .*/, 'a picture');
-
-function mayImport(from: string, to: string): boolean {
-  if (from === to || from === 'tests and tools') return true;
-  // The picture of a protocol may know that protocol's notes and state.
-  if (from.replace('picture of', 'protocol') === to) return true;
-  const row = allowed[kindOf(from)] ?? [];
-  return row.includes(to) || row.includes(kindOf(to));
+/** The protocol that a file belongs to, as its core or as its picture. Students' files need the runtime's help. */
+function protocolOf(path: string): string | undefined {
+  return /^(?:src\/lib\/ui\/cluster\/)?protocols\/(?!shared\/|own\/)([^/]+)\//.exec(path)?.[1];
 }
+
+/** Why `from` must not import `to`; `null` if it may. */
+function importProblem(from: string, to: string): string | null {
+  const importer = layerOf(from);
+  if (!importer) return null;
+  const imported = layerOf(to);
+  if (!imported || (imported.folder !== importer.folder && imported.line >= importer.line)) {
+    return `${importer.folder} imports ${to}`;
+  }
+  // So a new protocol costs one folder and one line in a registry.
+  const mayKnowProtocols = from.endsWith('protocols/registry.ts') || from.includes('/features/');
+  if (protocolOf(to) && protocolOf(to) !== protocolOf(from) && !mayKnowProtocols) {
+    return `only a registry or a feature may import ${to}`;
+  }
+  return null;
+}
+
+/** Cores and the rules of signaling run in browsers and in Node. They may import only these packages. */
+const portable = { files: /^(protocols|signaling\/rules)\//, packages: /^(valibot|@noble\/)/ };
 
 const aliases = {
   '#protocols/': 'protocols/',
   '#signaling/': 'signaling/',
-  '#lib/': 'src/lib/',
+  '#runtime/': 'src/lib/runtime/',
+  '#ui/': 'src/lib/ui/',
+  '#features/': 'src/lib/features/',
+  '#app/': 'src/lib/app/',
   '#cli/': 'src/cli/',
 };
 
@@ -274,17 +84,24 @@ export function resolveImport(from: string, specifier: string): string | null {
   return specifier.startsWith('.') ? posix.join(posix.dirname(from), specifier) : null;
 }
 
-/** The folder of the feature that a file belongs to, such as `protocols/raft/` or `src/lib/ui/stage/`. */
-function featureOf(path: string): string {
-  const parents = ['src/lib/ui/protocols/', 'src/lib/ui/', 'src/lib/', 'src/', 'protocols/', ''];
-  const parent = parents.find((each) => path.startsWith(each)) ?? '';
-  return path.slice(0, Math.max(parent.length, path.indexOf('/', parent.length) + 1));
+/** The folders whose subfolders are modules. The first that matches counts. */
+const groups = [
+  /^protocols\/(shared\/)?/,
+  /^src\/lib\/ui\/cluster\/protocols\//,
+  /^src\/lib\/(runtime|app|ui\/[^/]+|features\/[^/]+(\/ui)?)\//,
+  /^src\/(lib\/)?/,
+];
+
+/** The module that a file belongs to, such as `protocols/raft/` or `src/lib/ui/cluster/stage/`. */
+function moduleOf(path: string): string {
+  const group = groups.map((pattern) => pattern.exec(path)?.[0]).find(Boolean) ?? '';
+  return path.slice(0, Math.max(group.length, path.indexOf('/', group.length) + 1));
 }
 
-/** The one way to import `to` in `from`: relative inside a feature, and by an alias across features. */
+/** The one way to import `to` in `from`: relative inside a module, and by an alias across modules. */
 function spellingOf(from: string, to: string): string {
   const found = Object.entries(aliases).find(([, folder]) => to.startsWith(folder));
-  if (found && !to.startsWith(featureOf(from))) return found[0] + to.slice(found[1].length);
+  if (found && !to.startsWith(moduleOf(from))) return found[0] + to.slice(found[1].length);
   const relative = posix.relative(posix.dirname(from), to);
   return relative.startsWith('../') ? relative : `./${relative}`;
 }
@@ -309,20 +126,16 @@ function* specifiersOf(source: Source): Generator<ts.StringLiteral> {
 
 /** Forbidden imports. */
 export function importFindings(source: Source): string[] {
-  const from = areaOf(source.path);
-  const findings: string[] = [];
-  for (const node of specifiersOf(source)) {
+  return [...specifiersOf(source)].flatMap((node) => {
     const path = resolveImport(source.path, node.text);
-    if (path !== null) {
-      const to = areaOf(path);
-      if (!mayImport(from, to)) findings.push(at(source, node, `${from} imports ${to}`));
-      continue;
-    }
-    const ours = source.path.startsWith('protocols/') ? purePackages : packages[from];
-    if (ours && !ours.test(node.text))
-      findings.push(at(source, node, `${from} imports ${node.text}`));
-  }
-  return findings;
+    const problem =
+      path === null ? packageProblem(source.path, node.text) : importProblem(source.path, path);
+    return problem ? [at(source, node, problem)] : [];
+  });
+}
+
+function packageProblem(from: string, name: string): string | null {
+  return portable.files.test(from) && !portable.packages.test(name) ? `imports ${name}` : null;
 }
 
 /** Imports that are spelt in another way than {@link spellingOf} says. The address of a worker is always relative. */

@@ -23,7 +23,7 @@ const mayListFolders = [
   // It needs the hidden folder .bin.
   'src/cli/setup/packages.mjs',
   // `lib` must not import `cli`.
-  'src/lib/replay/code-version.ts',
+  'src/lib/runtime/replay/code-version.ts',
 ];
 
 /** A listing has backslashes on Windows, and hidden files on macOS. */

@@ -58,8 +58,10 @@ function* exportedNames({ tree }: Source): Generator<string> {
  */
 function namespaceOf(path: string): string {
   if (/^protocols\/hotstuff\/(basic|chained|jolteon)\.ts$/.test(path)) return path;
-  const own = /^(src\/lib\/ui\/)?protocols\/(?!contract\/|kit\/|client\/|checking\/)[^/]+\//;
-  return own.exec(path)?.[0] ?? '';
+  const own = /^(src\/lib\/ui\/cluster\/)?protocols\/(?!shared\/)[^/]+\//;
+  const layer = /^protocols\/shared\/(?!contract\/|kit\/|client\/|checking\/)[^/]+\//;
+  const program = /^src\/lib\/features\/[^/]+\/program\//;
+  return (own.exec(path) ?? layer.exec(path) ?? program.exec(path))?.[0] ?? '';
 }
 
 /** Names that several files of one namespace export. */

@@ -1,7 +1,7 @@
-/** Checks that screens use the shared styles in src/lib/ui/kit/styles instead of values of their own. */
+/** Checks that screens use the shared styles in src/lib/ui/base/kit/styles instead of values of their own. */
 import type { Source } from './sources.ts';
 
-const mediaFile = 'src/lib/ui/kit/styles/media.ts';
+const mediaFile = 'src/lib/ui/base/kit/styles/media.ts';
 
 /** A window of at most this many pixels is a phone's, or nearly. Above it, a layout may change where its content needs it. */
 const phonePixelsMax = 800;

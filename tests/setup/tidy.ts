@@ -36,9 +36,11 @@ function isReference(node: ts.Identifier): boolean {
   );
 }
 
-/** `protocol.ts` is not part of a step, so it may load the test harness on request. */
+/** Cores, and the programs of clients. `protocol.ts` is not part of a step, so it may load the test harness. */
+const pureCode = /^protocols\/(?!\w+\/protocol\.ts$)|^src\/lib\/features\/[^/]+\/program\//;
+
 export function purityFindings(source: Source): string[] {
-  if (!/^protocols\/(?!\w+\/protocol\.ts$)/.test(source.path)) return [];
+  if (!pureCode.test(source.path)) return [];
   const findings: string[] = [];
   for (const node of nodesOf(source.tree)) {
     if (ts.isIdentifier(node) && impureGlobals.has(node.text) && isReference(node)) {
@@ -68,7 +70,8 @@ export function bookFindings(source: Source): string[] {
 /** Only the mesh may use WebRTC. (ICE servers are only addresses, so other code may pass them on.) */
 export function webRtcFindings(source: Source): string[] {
   const { path } = source;
-  if (path.startsWith('src/lib/mesh/') || !/^(src|protocols|signaling)\//.test(path)) return [];
+  if (path.startsWith('src/lib/runtime/mesh/') || !/^(src|protocols|signaling)\//.test(path))
+    return [];
   return nodesOf(source.tree)
     .filter(
       (node) =>
@@ -81,11 +84,11 @@ export function webRtcFindings(source: Source): string[] {
 const siteData = /^(localStorage|sessionStorage|BroadcastChannel|indexedDB|caches)$/;
 
 const expectRefusal = [
-  'src/lib/platform/browser-thread.ts',
-  'src/lib/tab/storage/disk-trial.ts',
-  'src/lib/tab/storage/site-data.ts',
-  'src/lib/tab/storage/seat-db.ts',
-  'src/lib/version/offline-copy.ts',
+  'src/lib/runtime/platform/browser-thread.ts',
+  'src/lib/runtime/tab/storage/disk-trial.ts',
+  'src/lib/runtime/tab/storage/site-data.ts',
+  'src/lib/runtime/tab/storage/seat-db.ts',
+  'src/lib/runtime/version/offline-copy.ts',
   'src/service-worker.ts',
 ];
 
@@ -102,19 +105,24 @@ export function siteDataFindings(source: Source): string[] {
     .map((node) => at(source, node, node.getText(tree)));
 }
 
-const roomCode =
-  /^src\/lib\/(banking|hall|lessons|mesh|printing|room|tab|ui\/(app|bots|controls|epoch|facilitator|lobby|people|room|status))\/.*\.ts$/;
+/** The code that runs in a simulated room. */
+const roomCode = [
+  /^src\/lib\/runtime\/(hall|mesh|room|tab)\/.*\.ts$/,
+  /^src\/lib\/ui\/(cluster\/status|panels|screens\/(lobby|room))\/.*\.ts$/,
+  /^src\/lib\/features\/[^/]+\/(device|in-room|lessons)\b.*\.ts$/,
+  /^src\/lib\/app\/(room|shell)\/.*\.ts$/,
+];
 
 /** They stand behind the platform, or measure the real device. */
 const mayUseGlobals = [
-  'src/lib/mesh/connection.ts',
-  'src/lib/mesh/webrtc/ice-survey.ts',
-  'src/lib/mesh/webrtc/peerjs-call.ts',
-  'src/lib/mesh/webrtc/simple-peer-channel.ts',
-  'src/lib/room/entry/preflight.ts',
-  'src/lib/tab/clock.ts',
-  'src/lib/tab/programs.ts',
-  'src/lib/tab/storage/disk-trial.ts',
+  'src/lib/runtime/mesh/connection.ts',
+  'src/lib/runtime/mesh/webrtc/ice-survey.ts',
+  'src/lib/runtime/mesh/webrtc/peerjs-call.ts',
+  'src/lib/runtime/mesh/webrtc/simple-peer-channel.ts',
+  'src/lib/runtime/room/entry/preflight.ts',
+  'src/lib/runtime/tab/clock.ts',
+  'src/lib/runtime/tab/programs.ts',
+  'src/lib/runtime/tab/storage/disk-trial.ts',
 ];
 
 const platformCalls =
@@ -123,11 +131,13 @@ const platformCalls =
 /** A simulated room cannot be played again if its code reads a real clock, or reaches a real network. */
 export function platformFindings(source: Source): string[] {
   const { path, tree } = source;
-  if (!roomCode.test(path) || mayUseGlobals.includes(path)) return [];
+  if (!roomCode.some((pattern) => pattern.test(path)) || mayUseGlobals.includes(path)) return [];
   return nodesOf(tree)
     .filter((node) => ts.isCallExpression(node) || ts.isNewExpression(node))
     .filter(({ expression }) => platformCalls.test(expression.getText(tree)))
-    .map((node) => at(source, node, 'get this from the platform (src/lib/platform/platform.ts)'));
+    .map((node) =>
+      at(source, node, 'get this from the platform (src/lib/runtime/platform/platform.ts)'),
+    );
 }
 
 /** After an upgrade, a worker's program may be gone. The person learns that only if somebody listens. */

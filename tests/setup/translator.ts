@@ -1,5 +1,5 @@
 /**
- * Imitates what the translators of browsers do to a page (src/lib/ui/translation/README.md). Its language is English in
+ * Imitates what the translators of browsers do to a page (src/lib/ui/base/translation/README.md). Its language is English in
  * other letters, with words that are 40 % longer, so a test can read it back. These functions run in the page.
  */
 

@@ -2,7 +2,7 @@
 import type { Duplex } from 'node:stream';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { WebSocket } from 'ws';
-import { parseToTab } from '#lib/room/entry/signaling-events.ts';
+import { parseToTab } from '#runtime/room/entry/signaling-events.ts';
 import { authorityLimits } from '#signaling/rules/authority.ts';
 import { parseToServer } from '#signaling/rules/inbound.ts';
 import { signalingLimits } from '#signaling/rules/messages.ts';

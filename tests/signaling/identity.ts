@@ -1,8 +1,8 @@
 /** Members with real keys, the same ones in every run. */
-import { memberIdOf } from '#protocols/contract/keys.ts';
+import { memberIdOf } from '#protocols/shared/contract/keys.ts';
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { bytesToHex, utf8ToBytes, hexToBytes } from '@noble/hashes/utils.js';
-import type { MemberId } from '#protocols/contract/ids.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import {
   delegationText,
   orderText,

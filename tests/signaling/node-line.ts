@@ -1,7 +1,7 @@
 /** A tab's line to a signaling server over a socket of `ws`, which a test can cut. */
 import { WebSocket } from 'ws';
-import { overWebSocket, type OpenSignalingLine } from '#lib/room/entry/signaling-line.ts';
-import type { PagePlatform } from '#lib/platform/platform.ts';
+import { overWebSocket, type OpenSignalingLine } from '#runtime/room/entry/signaling-line.ts';
+import type { PagePlatform } from '#runtime/platform/platform.ts';
 
 export function overNodeSocket(url: string, made?: (socket: WebSocket) => void): OpenSignalingLine {
   const openSocket: PagePlatform['openSocket'] = (address, events) => {

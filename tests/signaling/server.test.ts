@@ -1,6 +1,6 @@
 /** The signaling server on a real socket. */
 import { once } from 'node:events';
-import { memberIdOf } from '#protocols/contract/keys.ts';
+import { memberIdOf } from '#protocols/shared/contract/keys.ts';
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js';
 import { createConnection } from 'node:net';

@@ -1,6 +1,6 @@
 /** The classic mistakes. Each is the honest protocol with a rule replaced: the checkers must notice. */
-import type { Bug, Variant } from '#protocols/checking/harness.ts';
-import { majority } from '#protocols/contract/quorum.ts';
+import type { Bug, Variant } from '#protocols/shared/checking/harness.ts';
+import { majority } from '#protocols/shared/contract/quorum.ts';
 import type { BenOrNote } from '../events.ts';
 import type { BenOrMessage } from '../messages.ts';
 import { createReplica } from '../replica.ts';

@@ -1,12 +1,12 @@
 /** The lies OL1 to OL5, and the general lies that make sense without a leader and without clients. */
-import { editSends, halfOf, send, split, victimsOf } from '#protocols/byzantine/edits.ts';
-import { genericBehaviours } from '#protocols/byzantine/menu.ts';
-import { forge, type Mutator } from '#protocols/byzantine/mutator.ts';
-import { tampering } from '#protocols/byzantine/tampering.ts';
-import type { BehaviourKind, LiarsRoom } from '#protocols/checking/behaviour.ts';
-import { otherThan, type Bit } from '#protocols/contract/instances.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import { notYetSigned, toBeSigned } from '#protocols/kit/signatures/signed.ts';
+import { editSends, halfOf, send, split, victimsOf } from '#protocols/shared/byzantine/edits.ts';
+import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
+import { forge, type Mutator } from '#protocols/shared/byzantine/mutator.ts';
+import { tampering } from '#protocols/shared/byzantine/tampering.ts';
+import type { BehaviourKind, LiarsRoom } from '#protocols/shared/checking/behaviour.ts';
+import { otherThan, type Bit } from '#protocols/shared/contract/instances.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { notYetSigned, toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
 import type { BenOrNote } from '../events.ts';
 import type { BenOrMessage, BenOrStatement, Said } from '../messages.ts';
 import type { BenOrState } from '../state.ts';

@@ -1,5 +1,5 @@
 /** The deep states of Ben-Or. */
-import type { DeepState } from '#protocols/checking/harness.ts';
+import type { DeepState } from '#protocols/shared/checking/harness.ts';
 import type { BenOrNote } from '../events.ts';
 import type { BenOrState } from '../state.ts';
 

@@ -1,7 +1,7 @@
 /** What tests, the simulator and liars need from Ben-Or. */
-import { harnessOf } from '#protocols/checking/harness.ts';
-import { quietWorld } from '#protocols/checking/schedule.ts';
-import { milestoneOf } from '#protocols/instances/testing.ts';
+import { harnessOf } from '#protocols/shared/checking/harness.ts';
+import { quietWorld } from '#protocols/shared/checking/schedule.ts';
+import { milestoneOf } from '#protocols/shared/instances/testing.ts';
 import type { BenOrNote } from '../events.ts';
 import type { BenOrMessage } from '../messages.ts';
 import { benOr } from '../protocol.ts';

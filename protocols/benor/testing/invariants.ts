@@ -1,9 +1,9 @@
 /** BOI1 to BOI7, checked from outside after every step of every honest replica. */
-import type { Checker, DiskOf, Violation } from '#protocols/checking/checker.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { Bit } from '#protocols/contract/instances.ts';
-import type { Effect, Event } from '#protocols/contract/replica.ts';
-import { InstanceInvariants } from '#protocols/instances/testing.ts';
+import type { Checker, DiskOf, Violation } from '#protocols/shared/checking/checker.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Bit } from '#protocols/shared/contract/instances.ts';
+import type { Effect, Event } from '#protocols/shared/contract/replica.ts';
+import { InstanceInvariants } from '#protocols/shared/instances/testing.ts';
 import type { BenOrNote } from '../events.ts';
 import type { BenOrMessage, Vote } from '../messages.ts';
 import { phasesAhead } from '../rules.ts';

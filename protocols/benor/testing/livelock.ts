@@ -1,7 +1,7 @@
 /** Tells "stuck" from "unlucky": searches for a loop of phases that no flip can end. */
-import type { Violation } from '#protocols/checking/checker.ts';
-import { findLasso } from '#protocols/checking/lasso.ts';
-import type { ReplicaContext } from '#protocols/contract/protocol.ts';
+import type { Violation } from '#protocols/shared/checking/checker.ts';
+import { findLasso } from '#protocols/shared/checking/lasso.ts';
+import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { BenOrReplica } from '../replica.ts';
 import { Lockstep, splitter } from './lockstep.ts';
 

@@ -1,10 +1,10 @@
 /** Real replicas that take each step together, while an adversary chooses whom each of them hears. */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { Bit } from '#protocols/contract/instances.ts';
-import type { ReplicaContext } from '#protocols/contract/protocol.ts';
-import type { Event } from '#protocols/contract/replica.ts';
-import { Service } from '#protocols/contract/service.ts';
-import { profiles } from '#protocols/contract/timing.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Bit } from '#protocols/shared/contract/instances.ts';
+import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
+import type { Event } from '#protocols/shared/contract/replica.ts';
+import { Service } from '#protocols/shared/contract/service.ts';
+import { profiles } from '#protocols/shared/contract/timing.ts';
 import type { BenOrMessage, Said } from '../messages.ts';
 import type { BenOrReplica } from '../replica.ts';
 

@@ -1,5 +1,5 @@
-/** What Ben-Or is known for. `tests/ui/alone/scenarios.test.ts` checks what the captions say. */
-import type { Scenario } from '#protocols/checking/scenario.ts';
+/** What Ben-Or is known for. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
+import type { Scenario } from '#protocols/shared/checking/scenario.ts';
 import { byHand, flips, inputs, oneLiarOfSix, split } from './schedules.ts';
 
 const title = 'A network that never lets them decide';

@@ -4,8 +4,8 @@ import {
   stepsAt,
   type ScriptAction,
   type Script,
-} from '#protocols/checking/schedule.ts';
-import type { Bit } from '#protocols/contract/instances.ts';
+} from '#protocols/shared/checking/schedule.ts';
+import type { Bit } from '#protocols/shared/contract/instances.ts';
 import type { Vote } from '../messages.ts';
 import { byzantineSwitch } from '../setting.ts';
 

@@ -3,9 +3,9 @@
  * the other, and the liar (CL5) also orders the messages. It leads A and B to both values, so they take the coin. Their
  * shares show it the coin, and it leads C to the other value alone. Every honest message arrives within its round.
  */
-import type { Violation } from '#protocols/checking/checker.ts';
-import { findLasso, type Lasso } from '#protocols/checking/lasso.ts';
-import { otherThan, type Bit } from '#protocols/contract/instances.ts';
+import type { Violation } from '#protocols/shared/checking/checker.ts';
+import { findLasso, type Lasso } from '#protocols/shared/checking/lasso.ts';
+import { otherThan, type Bit } from '#protocols/shared/contract/instances.ts';
 import { Cluster, type Create, type Move } from './cluster.ts';
 
 const a = 0;

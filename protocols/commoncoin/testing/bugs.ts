@@ -1,10 +1,10 @@
 /** The classic mistakes. Each is the honest protocol with a rule replaced, or with its events and effects changed. */
 import * as honest from '../rules.ts';
-import type { Bug } from '#protocols/checking/harness.ts';
-import { faultsTolerated } from '#protocols/contract/quorum.ts';
-import type { Event } from '#protocols/contract/replica.ts';
-import type { Signed } from '#protocols/kit/signatures/signed.ts';
-import type { CoinName } from '#protocols/kit/signatures/threshold.ts';
+import type { Bug } from '#protocols/shared/checking/harness.ts';
+import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
+import type { Event } from '#protocols/shared/contract/replica.ts';
+import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
+import type { CoinName } from '#protocols/shared/kit/signatures/threshold.ts';
 import type { CoinNote } from '../events.ts';
 import type { CoinMessage } from '../messages.ts';
 import { createReplica, type CoinEffect, type CoinReplica } from '../replica.ts';

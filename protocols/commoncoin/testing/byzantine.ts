@@ -1,18 +1,23 @@
 /** The lies of a replica (CL1 to CL6), and those that fit every protocol. */
-import { editSends, halfOf, send as sendAny, victimsOf } from '#protocols/byzantine/edits.ts';
-import { forge, type Mutator } from '#protocols/byzantine/mutator.ts';
-import { pace } from '#protocols/byzantine/pace.ts';
-import { silence } from '#protocols/byzantine/silence.ts';
-import { twins } from '#protocols/byzantine/twin.ts';
-import { words } from '#protocols/byzantine/words.ts';
-import { tampering } from '#protocols/byzantine/tampering.ts';
-import type { BehaviourKind, LiarsRoom } from '#protocols/checking/behaviour.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { otherThan, type Bit } from '#protocols/contract/instances.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import { messageOf, type AgreementStatement } from '#protocols/kit/agreement/messages.ts';
-import type { Signed } from '#protocols/kit/signatures/signed.ts';
-import { sharesNeeded, type CoinName } from '#protocols/kit/signatures/threshold.ts';
+import {
+  editSends,
+  halfOf,
+  send as sendAny,
+  victimsOf,
+} from '#protocols/shared/byzantine/edits.ts';
+import { forge, type Mutator } from '#protocols/shared/byzantine/mutator.ts';
+import { pace } from '#protocols/shared/byzantine/pace.ts';
+import { silence } from '#protocols/shared/byzantine/silence.ts';
+import { twins } from '#protocols/shared/byzantine/twin.ts';
+import { words } from '#protocols/shared/byzantine/words.ts';
+import { tampering } from '#protocols/shared/byzantine/tampering.ts';
+import type { BehaviourKind, LiarsRoom } from '#protocols/shared/checking/behaviour.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { otherThan, type Bit } from '#protocols/shared/contract/instances.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { messageOf, type AgreementStatement } from '#protocols/shared/kit/agreement/messages.ts';
+import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
+import { sharesNeeded, type CoinName } from '#protocols/shared/kit/signatures/threshold.ts';
 import type { CoinNote } from '../events.ts';
 import type { CoinMessage } from '../messages.ts';
 import type { CoinEffect } from '../replica.ts';

@@ -1,20 +1,20 @@
 /** Real cores without a simulator: their caller decides which message arrives next, and what each coin shows. */
-import { byzantine } from '#protocols/byzantine/liar.ts';
-import type { Behaviour } from '#protocols/checking/behaviour.ts';
-import type { Violation } from '#protocols/checking/checker.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { Bit } from '#protocols/contract/instances.ts';
-import type { ReplicaContext } from '#protocols/contract/protocol.ts';
-import type { Event, Json, Write } from '#protocols/contract/replica.ts';
-import { Service } from '#protocols/contract/service.ts';
-import { profiles } from '#protocols/contract/timing.ts';
-import { sharesNeeded, type CoinName } from '#protocols/kit/signatures/threshold.ts';
+import { byzantine } from '#protocols/shared/byzantine/liar.ts';
+import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
+import type { Violation } from '#protocols/shared/checking/checker.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Bit } from '#protocols/shared/contract/instances.ts';
+import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
+import type { Event, Json, Write } from '#protocols/shared/contract/replica.ts';
+import { Service } from '#protocols/shared/contract/service.ts';
+import { profiles } from '#protocols/shared/contract/timing.ts';
+import { sharesNeeded, type CoinName } from '#protocols/shared/kit/signatures/threshold.ts';
 import type { CoinMessage } from '../messages.ts';
 import type { CoinEffect, CoinReplica } from '../replica.ts';
 import { summarize } from '../summary.ts';
 import { behaviours } from './byzantine.ts';
 import { CoinInvariants } from './invariants.ts';
-import type { Signed } from '#protocols/kit/signatures/signed.ts';
+import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 
 export type Create = (context: ReplicaContext) => CoinReplica;
 

@@ -1,5 +1,5 @@
 /** The deep states of the agreement with a common coin. */
-import type { DeepState } from '#protocols/checking/harness.ts';
+import type { DeepState } from '#protocols/shared/checking/harness.ts';
 import type { CoinNote } from '../events.ts';
 import type { CoinState } from '../state.ts';
 

@@ -1,8 +1,8 @@
 /** What tests, the simulator and liars need from the agreement with a common coin. */
-import { harnessOf } from '#protocols/checking/harness.ts';
-import { quietWorld } from '#protocols/checking/schedule.ts';
-import { faultsTolerated } from '#protocols/contract/quorum.ts';
-import { milestoneOf } from '#protocols/instances/testing.ts';
+import { harnessOf } from '#protocols/shared/checking/harness.ts';
+import { quietWorld } from '#protocols/shared/checking/schedule.ts';
+import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
+import { milestoneOf } from '#protocols/shared/instances/testing.ts';
 import type { CoinNote } from '../events.ts';
 import type { CoinMessage } from '../messages.ts';
 import { commonCoin } from '../protocol.ts';

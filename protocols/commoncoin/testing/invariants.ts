@@ -1,15 +1,15 @@
 /** CCI1 to CCI6, checked after every step of every honest replica. */
-import type { Checker, DiskOf, Violation } from '#protocols/checking/checker.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { Bit } from '#protocols/contract/instances.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import { faultsTolerated } from '#protocols/contract/quorum.ts';
-import type { Event } from '#protocols/contract/replica.ts';
-import { InstanceInvariants } from '#protocols/instances/testing.ts';
-import { agreementKey, coinNameIn } from '#protocols/kit/agreement/agreement.ts';
-import { topicOf } from '#protocols/kit/agreement/evidence.ts';
-import type { AgreementStatement } from '#protocols/kit/agreement/messages.ts';
-import { sayTheSame } from '#protocols/kit/signatures/signed.ts';
+import type { Checker, DiskOf, Violation } from '#protocols/shared/checking/checker.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Bit } from '#protocols/shared/contract/instances.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
+import type { Event } from '#protocols/shared/contract/replica.ts';
+import { InstanceInvariants } from '#protocols/shared/instances/testing.ts';
+import { agreementKey, coinNameIn } from '#protocols/shared/kit/agreement/agreement.ts';
+import { topicOf } from '#protocols/shared/kit/agreement/evidence.ts';
+import type { AgreementStatement } from '#protocols/shared/kit/agreement/messages.ts';
+import { sayTheSame } from '#protocols/shared/kit/signatures/signed.ts';
 import type { CoinNote } from '../events.ts';
 import type { CoinMessage } from '../messages.ts';
 import type { CoinEffect } from '../replica.ts';

@@ -1,5 +1,5 @@
-/** Moments that people ask about. `tests/ui/alone/scenarios.test.ts` checks what the captions say. */
-import type { Scenario, Stop } from '#protocols/checking/scenario.ts';
+/** Moments that people ask about. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
+import type { Scenario, Stop } from '#protocols/shared/checking/scenario.ts';
 import { aloneWithTea, attack, falseShare, partTicks } from './schedules.ts';
 
 const after = (parts: number, title: string, text: string): Stop => ({

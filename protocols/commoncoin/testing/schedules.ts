@@ -5,8 +5,8 @@ import {
   type ScriptAction,
   type Script,
   type ScriptWorld,
-} from '#protocols/checking/schedule.ts';
-import type { Bit } from '#protocols/contract/instances.ts';
+} from '#protocols/shared/checking/schedule.ts';
+import type { Bit } from '#protocols/shared/contract/instances.ts';
 import { afterTheCoin, beforeTheCoin, inputs, movesIn, plot, theRest } from './attack.ts';
 import type { Move } from './cluster.ts';
 

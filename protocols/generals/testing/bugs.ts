@@ -1,6 +1,6 @@
 /** The classic mistakes. Each is the honest protocol with a rule replaced: the checkers must notice. */
-import type { Bug } from '#protocols/checking/harness.ts';
-import type { ScriptAction } from '#protocols/checking/schedule.ts';
+import type { Bug } from '#protocols/shared/checking/harness.ts';
+import type { ScriptAction } from '#protocols/shared/checking/schedule.ts';
 import type { GeneralsNote } from '../events.ts';
 import type { OrderMessage } from '../messages.ts';
 import { createReplica } from '../replica.ts';

@@ -6,20 +6,20 @@ import {
   halfOf,
   send,
   victimsOf,
-} from '#protocols/byzantine/edits.ts';
-import { pace } from '#protocols/byzantine/pace.ts';
-import { silence } from '#protocols/byzantine/silence.ts';
-import { tampering } from '#protocols/byzantine/tampering.ts';
+} from '#protocols/shared/byzantine/edits.ts';
+import { pace } from '#protocols/shared/byzantine/pace.ts';
+import { silence } from '#protocols/shared/byzantine/silence.ts';
+import { tampering } from '#protocols/shared/byzantine/tampering.ts';
 import type {
   Behaviour,
   BehaviourKind,
   LiarContext,
   LiarsRoom,
-} from '#protocols/checking/behaviour.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { otherThan } from '#protocols/contract/instances.ts';
-import type { Effect } from '#protocols/contract/replica.ts';
-import { toBeSigned } from '#protocols/kit/signatures/signed.ts';
+} from '#protocols/shared/checking/behaviour.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { otherThan } from '#protocols/shared/contract/instances.ts';
+import type { Effect } from '#protocols/shared/contract/replica.ts';
+import { toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
 import type { GeneralsNote } from '../events.ts';
 import type { OrderMessage } from '../messages.ts';
 import { commander } from '../rules.ts';

@@ -3,9 +3,9 @@
  * So it waits until an instance is at rest: no loyal general runs a timer for it, and all their messages about it have
  * arrived. Then only a liar could still help a lieutenant that has not decided.
  */
-import type { Violation } from '#protocols/checking/checker.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { Effect, Event } from '#protocols/contract/replica.ts';
+import type { Violation } from '#protocols/shared/checking/checker.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Effect, Event } from '#protocols/shared/contract/replica.ts';
 import type { GeneralsNote } from '../events.ts';
 import type { OrderMessage } from '../messages.ts';
 import { commander } from '../rules.ts';

@@ -1,5 +1,5 @@
 /** The deep states of the generals. */
-import type { DeepState } from '#protocols/checking/harness.ts';
+import type { DeepState } from '#protocols/shared/checking/harness.ts';
 import type { GeneralsNote } from '../events.ts';
 import { settingOf } from '../setting.ts';
 import type { GeneralsState } from '../state.ts';

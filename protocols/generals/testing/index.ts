@@ -1,6 +1,6 @@
 /** What tests, the simulator and liars need from the generals. */
-import { harnessOf } from '#protocols/checking/harness.ts';
-import { milestoneOf } from '#protocols/instances/testing.ts';
+import { harnessOf } from '#protocols/shared/checking/harness.ts';
+import { milestoneOf } from '#protocols/shared/instances/testing.ts';
 import { generals } from '../protocol.ts';
 import { tolerated } from '../setting.ts';
 import { bugs } from './bugs.ts';

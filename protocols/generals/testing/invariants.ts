@@ -1,7 +1,7 @@
 /** BGI1 to BGI6, checked from outside. A general who has ever lied, crashed or slept is not loyal. */
-import type { Checker, DiskOf, Violation } from '#protocols/checking/checker.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { Effect, Event } from '#protocols/contract/replica.ts';
+import type { Checker, DiskOf, Violation } from '#protocols/shared/checking/checker.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Effect, Event } from '#protocols/shared/contract/replica.ts';
 import { keyOf } from '../durable.ts';
 import { wordFor, type GeneralsNote } from '../events.ts';
 import type { OrderMessage } from '../messages.ts';

@@ -1,8 +1,8 @@
 /** One instance among real cores, where a function decides what the liars say. Every honest message is in time. */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { Event } from '#protocols/contract/replica.ts';
-import { profiles } from '#protocols/contract/timing.ts';
-import { canonical } from '#protocols/kit/encoding/canonical.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Event } from '#protocols/shared/contract/replica.ts';
+import { profiles } from '#protocols/shared/contract/timing.ts';
+import { canonical } from '#protocols/shared/kit/encoding/canonical.ts';
 import type { OrderMessage } from '../messages.ts';
 import { createReplica, type GeneralsReplica } from '../replica.ts';
 import { commander, rules, type Heard, type Order, type Path, type Rules } from '../rules.ts';

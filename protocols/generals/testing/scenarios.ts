@@ -1,6 +1,6 @@
-/** What the generals are known for. `tests/ui/alone/scenarios.test.ts` checks what the captions say. */
-import type { Scenario } from '#protocols/checking/scenario.ts';
-import type { Script } from '#protocols/checking/schedule.ts';
+/** What the generals are known for. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
+import type { Scenario } from '#protocols/shared/checking/scenario.ts';
+import type { Script } from '#protocols/shared/checking/schedule.ts';
 import * as schedules from './schedules.ts';
 
 function scenario(

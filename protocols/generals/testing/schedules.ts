@@ -1,11 +1,11 @@
 /** The scenarios of the README as scripts. Messages take 0.1 s, and time runs. */
-import type { Behaviour } from '#protocols/checking/behaviour.ts';
+import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
 import {
   quietWorld,
   stepsAt,
   type ScriptAction,
   type Script,
-} from '#protocols/checking/schedule.ts';
+} from '#protocols/shared/checking/schedule.ts';
 import { attack } from '../rules.ts';
 
 const names = ['Ana', 'Ben', 'Eva', 'Ida', 'Leo', 'Max', 'Noa'];

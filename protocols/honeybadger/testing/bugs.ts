@@ -1,8 +1,8 @@
 /** The classic mistakes. Each replaces one rule of the honest protocol; the checkers must notice. */
-import type { Bug } from '#protocols/checking/harness.ts';
-import type { Script } from '#protocols/checking/schedule.ts';
-import { byzantineQuorum, faultsTolerated } from '#protocols/contract/quorum.ts';
-import { checkpointing } from '#protocols/slots/setting.ts';
+import type { Bug } from '#protocols/shared/checking/harness.ts';
+import type { Script } from '#protocols/shared/checking/schedule.ts';
+import { byzantineQuorum, faultsTolerated } from '#protocols/shared/contract/quorum.ts';
+import { checkpointing } from '#protocols/shared/slots/setting.ts';
 import type { BadgerNote } from '../events.ts';
 import type { BadgerMessage } from '../messages.ts';
 import { createReplica } from '../replica.ts';

@@ -6,16 +6,16 @@ import {
   halfOf,
   send,
   victimsOf,
-} from '#protocols/byzantine/edits.ts';
-import { genericBehaviours } from '#protocols/byzantine/menu.ts';
-import { forge, isOwn, type Mutator, withoutClient } from '#protocols/byzantine/mutator.ts';
-import { tampering } from '#protocols/byzantine/tampering.ts';
-import type { BehaviourKind, LiarContext, Lie } from '#protocols/checking/behaviour.ts';
-import type { SignedRequest } from '#protocols/contract/client.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import type { Batch } from '#protocols/kit/requests/signed-batch.ts';
-import { notYetSigned, type Signed } from '#protocols/kit/signatures/signed.ts';
+} from '#protocols/shared/byzantine/edits.ts';
+import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
+import { forge, isOwn, type Mutator, withoutClient } from '#protocols/shared/byzantine/mutator.ts';
+import { tampering } from '#protocols/shared/byzantine/tampering.ts';
+import type { BehaviourKind, LiarContext, Lie } from '#protocols/shared/checking/behaviour.ts';
+import type { SignedRequest } from '#protocols/shared/contract/client.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
+import { notYetSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import type { BadgerNote } from '../events.ts';
 import { type BadgerMessage, digestOfPayload, type Payload } from '../messages.ts';
 import { type BadgerState, placeOf, proposalAt } from '../state.ts';

@@ -1,6 +1,6 @@
 /** The deep states of HoneyBadger. */
-import type { DeepState } from '#protocols/checking/harness.ts';
-import { stateInstalled } from '#protocols/slots/testing.ts';
+import type { DeepState } from '#protocols/shared/checking/harness.ts';
+import { stateInstalled } from '#protocols/shared/slots/testing.ts';
 import type { BadgerNote } from '../events.ts';
 import type { BadgerState } from '../state.ts';
 

@@ -1,8 +1,8 @@
 /** What tests, the simulator and liars need of HoneyBadger. */
-import { harnessOf } from '#protocols/checking/harness.ts';
-import { faultsTolerated } from '#protocols/contract/quorum.ts';
-import { checkpointing } from '#protocols/slots/setting.ts';
-import { pieceRepeat, slotMilestoneOf } from '#protocols/slots/testing.ts';
+import { harnessOf } from '#protocols/shared/checking/harness.ts';
+import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
+import { checkpointing } from '#protocols/shared/slots/setting.ts';
+import { pieceRepeat, slotMilestoneOf } from '#protocols/shared/slots/testing.ts';
 import type { BadgerNote } from '../events.ts';
 import { honeyBadger } from '../protocol.ts';
 import { createReplica } from '../replica.ts';

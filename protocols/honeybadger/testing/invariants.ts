@@ -1,10 +1,10 @@
 /** The invariants of HoneyBadger, checked from outside after every step of every honest replica. */
-import type { Checker, DiskOf, Violation } from '#protocols/checking/checker.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { faultsTolerated } from '#protocols/contract/quorum.ts';
-import { agreementKey } from '#protocols/kit/agreement/agreement.ts';
-import { isSame } from '#protocols/kit/same.ts';
-import { differs, SlotInvariants } from '#protocols/slots/testing.ts';
+import type { Checker, DiskOf, Violation } from '#protocols/shared/checking/checker.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
+import { agreementKey } from '#protocols/shared/kit/agreement/agreement.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import { differs, SlotInvariants } from '#protocols/shared/slots/testing.ts';
 import { keyOf } from '../durable.ts';
 import type { BadgerNote } from '../events.ts';
 import { topicOf } from '../evidence.ts';

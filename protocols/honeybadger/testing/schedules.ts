@@ -4,7 +4,7 @@ import {
   type Script,
   type ScriptStep,
   type ScriptWorld,
-} from '#protocols/checking/schedule.ts';
+} from '#protocols/shared/checking/schedule.ts';
 
 export const write = (at: number, client: number, value: string, key = 'lunch'): ScriptStep => ({
   type: 'request',

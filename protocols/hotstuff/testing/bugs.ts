@@ -1,8 +1,8 @@
 /** The classic mistakes. Each is the honest protocol with a rule or two replaced: the checkers must notice. */
 import * as honest from '../chained.ts';
 import * as basic from '../basic.ts';
-import type { Bug, Variant } from '#protocols/checking/harness.ts';
-import type { Json, Replica, Write } from '#protocols/contract/replica.ts';
+import type { Bug, Variant } from '#protocols/shared/checking/harness.ts';
+import type { Json, Replica, Write } from '#protocols/shared/contract/replica.ts';
 import { saidIn, signersOf, genesisDigest } from '../certificates.ts';
 import type { HotStuffNote } from '../events.ts';
 import { committedBy as committedByTwo } from '../jolteon.ts';

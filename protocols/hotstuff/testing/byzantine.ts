@@ -7,16 +7,16 @@ import {
   send,
   split,
   victimsOf,
-} from '#protocols/byzantine/edits.ts';
-import { genericBehaviours } from '#protocols/byzantine/menu.ts';
-import { forge, isOwn, type Mutator, withoutClient } from '#protocols/byzantine/mutator.ts';
-import { twin } from '#protocols/byzantine/twin.ts';
-import { otherBatch, waitingForTwo } from '#protocols/byzantine/two-commands.ts';
-import { tampering } from '#protocols/byzantine/tampering.ts';
-import { sayWithShare } from '#protocols/kit/signatures/aggregate.ts';
-import type { BehaviourKind, LiarContext, Lie } from '#protocols/checking/behaviour.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import { toBeSigned, type Signed } from '#protocols/kit/signatures/signed.ts';
+} from '#protocols/shared/byzantine/edits.ts';
+import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
+import { forge, isOwn, type Mutator, withoutClient } from '#protocols/shared/byzantine/mutator.ts';
+import { twin } from '#protocols/shared/byzantine/twin.ts';
+import { otherBatch, waitingForTwo } from '#protocols/shared/byzantine/two-commands.ts';
+import { tampering } from '#protocols/shared/byzantine/tampering.ts';
+import { sayWithShare } from '#protocols/shared/kit/signatures/aggregate.ts';
+import type { BehaviourKind, LiarContext, Lie } from '#protocols/shared/checking/behaviour.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { toBeSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { isAggregated, countableVote, digestOf, genesisCertificate } from '../certificates.ts';
 import { leaderNow } from '../clients.ts';
 import type { HotStuffNote } from '../events.ts';
@@ -29,7 +29,7 @@ import {
   type SyncInfo,
   type Vote,
 } from '../messages.ts';
-import type { Batch } from '#protocols/kit/requests/signed-batch.ts';
+import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { countingView, leaderOf } from '../rules.ts';
 import { type HotStuffEffect, type HotStuffState, syncInfoOf } from '../state.ts';
 

@@ -1,6 +1,6 @@
 /** The deep states of HotStuff, and the numbers that its answers repeat. */
-import type { DeepState } from '#protocols/checking/harness.ts';
-import type { Repeat } from '#protocols/checking/repeats.ts';
+import type { DeepState } from '#protocols/shared/checking/harness.ts';
+import type { Repeat } from '#protocols/shared/checking/repeats.ts';
 import type { HotStuffMessage } from '../messages.ts';
 import type { HotStuffNote } from '../events.ts';
 import type { HotStuffState } from '../state.ts';

@@ -1,8 +1,8 @@
 /** What tests, the simulator and liars need of HotStuff. */
 import * as v from 'valibot';
-import { genericCards } from '#protocols/byzantine/menu.ts';
-import { harnessOf, type Milestone, type TestHarness } from '#protocols/checking/harness.ts';
-import { faultsTolerated } from '#protocols/contract/quorum.ts';
+import { genericCards } from '#protocols/shared/byzantine/menu.ts';
+import { harnessOf, type Milestone, type TestHarness } from '#protocols/shared/checking/harness.ts';
+import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
 import * as basicRules from '../basic.ts';
 import { basicBugs, bugs, type HotStuffBug, onlyTheLock } from './bugs.ts';
 import { type FirstVote, hotStuffBehaviours, hotStuffPlots } from './byzantine.ts';

@@ -1,11 +1,11 @@
 /** The invariants of HotStuff, checked from outside of the replicas. */
-import type { Checker, DiskOf, Violation } from '#protocols/checking/checker.ts';
-import { canonical } from '#protocols/kit/encoding/canonical.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import type { Json } from '#protocols/contract/replica.ts';
-import { ServiceInvariants } from '#protocols/checking/service-invariants.ts';
-import { notYetSigned, type Signed } from '#protocols/kit/signatures/signed.ts';
+import type { Checker, DiskOf, Violation } from '#protocols/shared/checking/checker.ts';
+import { canonical } from '#protocols/shared/kit/encoding/canonical.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Json } from '#protocols/shared/contract/replica.ts';
+import { ServiceInvariants } from '#protocols/shared/checking/service-invariants.ts';
+import { notYetSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { saidIn, signersOf, type Node } from '../certificates.ts';
 import type { Safety } from '../durable.ts';
 import type { HotStuffNote } from '../events.ts';

@@ -5,14 +5,14 @@
  * every leader's block, but only when the others' timers have run out. So again one replica learns of a certificate
  * that the next leader does not hear of.
  */
-import type { Violation } from '#protocols/checking/checker.ts';
-import type { SignedRequest } from '#protocols/contract/client.ts';
-import { clientId, type ReplicaId } from '#protocols/contract/ids.ts';
-import type { TestHarness } from '#protocols/checking/harness.ts';
-import { findLasso } from '#protocols/checking/lasso.ts';
-import type { Event, Replica } from '#protocols/contract/replica.ts';
-import { Service } from '#protocols/contract/service.ts';
-import { profiles } from '#protocols/contract/timing.ts';
+import type { Violation } from '#protocols/shared/checking/checker.ts';
+import type { SignedRequest } from '#protocols/shared/contract/client.ts';
+import { clientId, type ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { TestHarness } from '#protocols/shared/checking/harness.ts';
+import { findLasso } from '#protocols/shared/checking/lasso.ts';
+import type { Event, Replica } from '#protocols/shared/contract/replica.ts';
+import { Service } from '#protocols/shared/contract/service.ts';
+import { profiles } from '#protocols/shared/contract/timing.ts';
 import type { HotStuffNote } from '../events.ts';
 import type { Certificate, HotStuffMessage } from '../messages.ts';
 import { timers } from '../pacemaker.ts';

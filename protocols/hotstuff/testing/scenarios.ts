@@ -1,6 +1,6 @@
-/** Moments of HotStuff that people ask about. `tests/ui/alone/scenarios.test.ts` checks what the captions say. */
-import type { Scenario } from '#protocols/checking/scenario.ts';
-import { quietWorld, type ScriptStep } from '#protocols/checking/schedule.ts';
+/** Moments of HotStuff that people ask about. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
+import type { Scenario } from '#protocols/shared/checking/scenario.ts';
+import { quietWorld, type ScriptStep } from '#protocols/shared/checking/schedule.ts';
 
 const paint = (at: number, value: string): ScriptStep => ({
   type: 'request',

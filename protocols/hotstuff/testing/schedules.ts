@@ -4,7 +4,7 @@ import {
   type Script,
   type ScriptStep,
   type ScriptWorld,
-} from '#protocols/checking/schedule.ts';
+} from '#protocols/shared/checking/schedule.ts';
 
 const four: ScriptWorld = { ...quietWorld, nodes: 4, clients: 4 };
 

@@ -1,7 +1,7 @@
 /** The classic mistakes. Each is the honest protocol with a rule replaced, or with its steps changed. */
-import type { Bug } from '#protocols/checking/harness.ts';
-import { isStamped } from '#protocols/contract/client.ts';
-import type { Event } from '#protocols/contract/replica.ts';
+import type { Bug } from '#protocols/shared/checking/harness.ts';
+import { isStamped } from '#protocols/shared/contract/client.ts';
+import type { Event } from '#protocols/shared/contract/replica.ts';
 import { recordOf } from '../durable.ts';
 import type { StoreNote } from '../events.ts';
 import type { StoreMessage } from '../messages.ts';

@@ -1,8 +1,8 @@
 /** The lies that a replica can tell. The store tolerates no liar. */
-import { editSends, halfOf, send, victimsOf } from '#protocols/byzantine/edits.ts';
-import type { BehaviourKind } from '#protocols/checking/behaviour.ts';
-import { isStamped } from '#protocols/contract/client.ts';
-import { limits } from '#protocols/contract/limits.ts';
+import { editSends, halfOf, send, victimsOf } from '#protocols/shared/byzantine/edits.ts';
+import type { BehaviourKind } from '#protocols/shared/checking/behaviour.ts';
+import { isStamped } from '#protocols/shared/contract/client.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
 import type { StoreNote } from '../events.ts';
 import type { StoreMessage, Version } from '../messages.ts';
 import type { StoreEffect, StoreState } from '../state.ts';

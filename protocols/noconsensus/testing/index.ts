@@ -1,5 +1,5 @@
 /** What tests and the simulator need from the store without consensus. */
-import { harnessOf } from '#protocols/checking/harness.ts';
+import { harnessOf } from '#protocols/shared/checking/harness.ts';
 import { noConsensus } from '../protocol.ts';
 import { bugs } from './bugs.ts';
 import { behaviours } from './byzantine.ts';

@@ -1,9 +1,9 @@
 /** NCI1, NCI2 and NCI4 to NCI6. The simulator checks NCI3 after a healing. */
-import type { Checker, DiskOf, Violation } from '#protocols/checking/checker.ts';
-import { isStamped, type StampedRequest } from '#protocols/contract/client.ts';
-import { definitionOf } from '#protocols/contract/commands.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { Event, Write } from '#protocols/contract/replica.ts';
+import type { Checker, DiskOf, Violation } from '#protocols/shared/checking/checker.ts';
+import { isStamped, type StampedRequest } from '#protocols/shared/contract/client.ts';
+import { definitionOf } from '#protocols/shared/contract/commands.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Event, Write } from '#protocols/shared/contract/replica.ts';
 import { recordOf } from '../durable.ts';
 import type { StoreNote } from '../events.ts';
 import type { Stamp, StoreMessage, Version } from '../messages.ts';

@@ -5,8 +5,8 @@ import {
   type Script,
   type ScriptAction,
   type ScriptWorld,
-} from '#protocols/checking/schedule.ts';
-import type { Command } from '#protocols/contract/commands.ts';
+} from '#protocols/shared/checking/schedule.ts';
+import type { Command } from '#protocols/shared/contract/commands.ts';
 import { majorities } from '../rules.ts';
 
 const ask = (client: number, command: Command): ScriptAction => ({

@@ -2,9 +2,9 @@
  * The acceptor of Multi-Paxos ("Paxos Made Simple", §3). It keeps the rules of `../acceptor.ts`, but one promise holds
  * for all slots (MP1), and one message speaks of many slots.
  */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import { cutIntoBatches } from '#protocols/kit/requests/batches.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { cutIntoBatches } from '#protocols/shared/kit/requests/batches.ts';
 import { accept, hasCast, promise, refuse } from '../acceptor.ts';
 import { mayReport, sendDecidedUpTo } from '../catching-up.ts';
 import { valueBytes, type Message, type Value, type Vote } from '../messages.ts';

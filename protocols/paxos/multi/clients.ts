@@ -1,7 +1,7 @@
 /** With a leader, waiting requests go one of three ways: it orders them, a follower forwards them, or they go fast. */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import { listBytesMax } from '#protocols/kit/requests/batches.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { listBytesMax } from '#protocols/shared/kit/requests/batches.ts';
 import { dequeue, enqueue, hasWaiting, notYetWaiting, wantNextValue } from '../clients.ts';
 import { freeSlot, offerNext } from '../fast.ts';
 import { requestsBytes, type Value } from '../messages.ts';

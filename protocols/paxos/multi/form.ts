@@ -1,5 +1,5 @@
 /** Multi-Paxos and Fast Paxos: which handler gets each message and timer. */
-import { onForClients } from '#protocols/log/clients.ts';
+import { onForClients } from '#protocols/shared/log/clients.ts';
 import { acceptRequests } from '../clients.ts';
 import { offerVote, onPropose, onVote } from '../fast.ts';
 import type { Form } from '../form.ts';

@@ -2,11 +2,11 @@
  * What "Paxos Made Simple" leaves open about a leader (§2.4, §3): how it is elected and deposed, how the others learn
  * its decisions, its heartbeats, and reads. Fast Paxos calls the leader *coordinator*.
  */
-import type { ReasonOf } from '#protocols/contract/events.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { majorityReached } from '#protocols/contract/quorum.ts';
-import { isSame } from '#protocols/kit/same.ts';
-import { commitNewsTicks, type LeaderHooks } from '#protocols/log/state.ts';
+import type { ReasonOf } from '#protocols/shared/contract/events.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { majorityReached } from '#protocols/shared/contract/quorum.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import { commitNewsTicks, type LeaderHooks } from '#protocols/shared/log/state.ts';
 import { fetchUpTo } from '../catching-up.ts';
 import type { PaxosNote } from '../events.ts';
 import { learn } from '../execution.ts';

@@ -2,11 +2,11 @@
  * The proposer of Multi-Paxos ("Paxos Made Simple", §3). It runs phase 1 once, for all undecided slots. That makes it
  * the leader, and from then on a command needs only phase 2. It collects promises as `../proposer.ts` does.
  */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import { NumberTable } from '#protocols/kit/collections/number-table.ts';
-import { cutIntoBatches } from '#protocols/kit/requests/batches.ts';
-import { initialLeading } from '#protocols/log/state.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { NumberTable } from '#protocols/shared/kit/collections/number-table.ts';
+import { cutIntoBatches } from '#protocols/shared/kit/requests/batches.ts';
+import { initialLeading } from '#protocols/shared/log/state.ts';
 import { learn } from '../execution.ts';
 import { noop, valueBytes, type Message, type Value, type Vote } from '../messages.ts';
 import { pickReported, promisesThatCount } from '../promises.ts';

@@ -1,8 +1,8 @@
 /** The classic mistakes in Paxos: each replaces a rule or two, or changes what the honest replica does. */
-import type { Bug } from '#protocols/checking/harness.ts';
-import type { ScriptWorld } from '#protocols/checking/schedule.ts';
-import type { Replica } from '#protocols/contract/replica.ts';
-import { isSame } from '#protocols/kit/same.ts';
+import type { Bug } from '#protocols/shared/checking/harness.ts';
+import type { ScriptWorld } from '#protocols/shared/checking/schedule.ts';
+import type { Replica } from '#protocols/shared/contract/replica.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
 import type { PaxosNote } from '../events.ts';
 import { noop, type PaxosMessage, type Vote } from '../messages.ts';
 import { settingOf } from '../protocol.ts';

@@ -1,10 +1,10 @@
 /** The lies that a replica can tell in Paxos, which tolerates no liar. Nothing is signed, so nobody is caught. */
-import { editSends, halfOf, send, victimsOf } from '#protocols/byzantine/edits.ts';
-import { genericBehaviours } from '#protocols/byzantine/menu.ts';
-import type { Mutator } from '#protocols/byzantine/mutator.ts';
-import type { BehaviourKind } from '#protocols/checking/behaviour.ts';
-import { clientId } from '#protocols/contract/ids.ts';
-import { limits } from '#protocols/contract/limits.ts';
+import { editSends, halfOf, send, victimsOf } from '#protocols/shared/byzantine/edits.ts';
+import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
+import type { Mutator } from '#protocols/shared/byzantine/mutator.ts';
+import type { BehaviourKind } from '#protocols/shared/checking/behaviour.ts';
+import { clientId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
 import type { PaxosNote } from '../events.ts';
 import type { PaxosMessage, Value } from '../messages.ts';
 import { nextBallot } from '../rules.ts';

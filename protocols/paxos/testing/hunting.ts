@@ -1,7 +1,7 @@
 /** The deep states of Paxos, and the numbers that its answers repeat. */
-import type { DeepState } from '#protocols/checking/harness.ts';
-import { repeatsIn } from '#protocols/checking/repeats.ts';
-import { readIndexRepeat, snapshotInstalled } from '#protocols/log/testing.ts';
+import type { DeepState } from '#protocols/shared/checking/harness.ts';
+import { repeatsIn } from '#protocols/shared/checking/repeats.ts';
+import { readIndexRepeat, snapshotInstalled } from '#protocols/shared/log/testing.ts';
 import type { PaxosMessage } from '../messages.ts';
 import type { PaxosNote } from '../events.ts';
 import type { PaxosState } from '../state.ts';

@@ -1,6 +1,6 @@
 /** What tests, the simulator and liars need from Paxos. */
-import { genericCards } from '#protocols/byzantine/menu.ts';
-import { harnessOf, typesIn, type Milestone } from '#protocols/checking/harness.ts';
+import { genericCards } from '#protocols/shared/byzantine/menu.ts';
+import { harnessOf, typesIn, type Milestone } from '#protocols/shared/checking/harness.ts';
 import type { PaxosNote } from '../events.ts';
 import { messageSchema } from '../messages.ts';
 import { settingOf, type PaxosProtocol } from '../protocol.ts';

@@ -1,12 +1,12 @@
 /** The invariants of Paxos, checked from outside. "Chosen" is a fact about all disks, which no replica can see. */
-import type { Checker, DiskOf, Violation } from '#protocols/checking/checker.ts';
-import { ServiceInvariants } from '#protocols/checking/service-invariants.ts';
-import { isQuery } from '#protocols/contract/client.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import type { Event } from '#protocols/contract/replica.ts';
-import { isSame } from '#protocols/kit/same.ts';
-import { requestKey } from '#protocols/kit/requests/signed-batch.ts';
+import type { Checker, DiskOf, Violation } from '#protocols/shared/checking/checker.ts';
+import { ServiceInvariants } from '#protocols/shared/checking/service-invariants.ts';
+import { isQuery } from '#protocols/shared/contract/client.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Event } from '#protocols/shared/contract/replica.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import { requestKey } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { keyOf } from '../durable.ts';
 import type { PaxosNote } from '../events.ts';
 import type { Message, PaxosMessage, Value, Vote } from '../messages.ts';

@@ -1,6 +1,6 @@
-/** Moments of Paxos that people ask about. `tests/ui/alone/scenarios.test.ts` checks what the captions say. */
-import type { Scenario, Stop } from '#protocols/checking/scenario.ts';
-import { stepsAt, type Script } from '#protocols/checking/schedule.ts';
+/** Moments of Paxos that people ask about. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
+import type { Scenario, Stop } from '#protocols/shared/checking/scenario.ts';
+import { stepsAt, type Script } from '#protocols/shared/checking/schedule.ts';
 import { timers } from '../state.ts';
 import {
   byHand,

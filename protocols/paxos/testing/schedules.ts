@@ -5,7 +5,7 @@ import {
   type ScriptAction,
   type Script,
   type ScriptStep,
-} from '#protocols/checking/schedule.ts';
+} from '#protocols/shared/checking/schedule.ts';
 import { timers } from '../state.ts';
 
 export const write = (client: number, value: string): ScriptAction => ({

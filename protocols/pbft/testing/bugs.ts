@@ -1,13 +1,13 @@
 /** The classic mistakes. Each replaces one or two rules of the honest protocol; the checkers must notice. */
 import * as honest from '../rules.ts';
 import * as rules from '../rules.ts';
-import { sha256Hex } from '#protocols/kit/encoding/digest.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { Bug } from '#protocols/checking/harness.ts';
-import type { ReplicaContext } from '#protocols/contract/protocol.ts';
-import type { Event } from '#protocols/contract/replica.ts';
-import { quietWorld, type Script, type ScriptStep } from '#protocols/checking/schedule.ts';
-import type { Signed } from '#protocols/kit/signatures/signed.ts';
+import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Bug } from '#protocols/shared/checking/harness.ts';
+import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
+import type { Event } from '#protocols/shared/contract/replica.ts';
+import { quietWorld, type Script, type ScriptStep } from '#protocols/shared/checking/schedule.ts';
+import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import type { PbftNote } from '../events.ts';
 import {
   type Commit,
@@ -19,7 +19,7 @@ import {
 import { createReplica } from '../replica.ts';
 import { batchOf, leads, type PbftEffect, type PbftState, type Slot } from '../state.ts';
 import { primaryOf } from '../setting.ts';
-import { checkpointing, quorumOf, weakQuorumOf } from '#protocols/slots/setting.ts';
+import { checkpointing, quorumOf, weakQuorumOf } from '#protocols/shared/slots/setting.ts';
 import {
   checkpointTwice,
   falseCheckpoint,

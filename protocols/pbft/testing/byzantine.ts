@@ -1,5 +1,5 @@
 /** The lies that a replica of PBFT can be told to tell. */
-import { falsified } from '#protocols/byzantine/clients.ts';
+import { falsified } from '#protocols/shared/byzantine/clients.ts';
 import {
   accomplicesOf,
   audiences,
@@ -9,17 +9,21 @@ import {
   send,
   split,
   victimsOf,
-} from '#protocols/byzantine/edits.ts';
-import { genericBehaviours } from '#protocols/byzantine/menu.ts';
-import { forge, isOwn, type Mutator, withoutClient } from '#protocols/byzantine/mutator.ts';
-import { otherBatch, waitingForTwo } from '#protocols/byzantine/two-commands.ts';
-import { tampering } from '#protocols/byzantine/tampering.ts';
-import type { Behaviour, BehaviourKind, LiarContext } from '#protocols/checking/behaviour.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import { faultsTolerated } from '#protocols/contract/quorum.ts';
-import { toBeSigned } from '#protocols/kit/signatures/signed.ts';
-import { corruptState } from '#protocols/slots/testing.ts';
+} from '#protocols/shared/byzantine/edits.ts';
+import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
+import { forge, isOwn, type Mutator, withoutClient } from '#protocols/shared/byzantine/mutator.ts';
+import { otherBatch, waitingForTwo } from '#protocols/shared/byzantine/two-commands.ts';
+import { tampering } from '#protocols/shared/byzantine/tampering.ts';
+import type {
+  Behaviour,
+  BehaviourKind,
+  LiarContext,
+} from '#protocols/shared/checking/behaviour.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
+import { toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
+import { corruptState } from '#protocols/shared/slots/testing.ts';
 import type { PbftNote } from '../events.ts';
 import {
   nullDigest,
@@ -29,8 +33,8 @@ import {
   type PrePrepare,
   type ViewChange,
 } from '../messages.ts';
-import { digestOf } from '#protocols/slots/messages.ts';
-import type { Batch } from '#protocols/kit/requests/signed-batch.ts';
+import { digestOf } from '#protocols/shared/slots/messages.ts';
+import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { leads, type PbftEffect, type PbftState } from '../state.ts';
 import { primaryOf, type Setting } from '../setting.ts';
 

@@ -1,6 +1,6 @@
 /** The deep states of PBFT. */
-import type { DeepState } from '#protocols/checking/harness.ts';
-import { stateInstalled } from '#protocols/slots/testing.ts';
+import type { DeepState } from '#protocols/shared/checking/harness.ts';
+import { stateInstalled } from '#protocols/shared/slots/testing.ts';
 import type { PbftNote } from '../events.ts';
 import type { PbftState } from '../state.ts';
 

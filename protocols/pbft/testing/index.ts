@@ -1,8 +1,8 @@
 /** What tests, the simulator and liars need of PBFT. */
-import { genericCards } from '#protocols/byzantine/menu.ts';
-import { harnessOf, type Milestone } from '#protocols/checking/harness.ts';
-import { faultsTolerated } from '#protocols/contract/quorum.ts';
-import { pieceRepeat, slotMilestoneOf } from '#protocols/slots/testing.ts';
+import { genericCards } from '#protocols/shared/byzantine/menu.ts';
+import { harnessOf, type Milestone } from '#protocols/shared/checking/harness.ts';
+import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
+import { pieceRepeat, slotMilestoneOf } from '#protocols/shared/slots/testing.ts';
 import { bugs } from './bugs.ts';
 import { pbftBehaviours, pbftPlots } from './byzantine.ts';
 import type { PbftNote } from '../events.ts';
@@ -12,7 +12,7 @@ import { scenarios } from './scenarios.ts';
 import { pbft } from '../protocol.ts';
 import { createReplica } from '../replica.ts';
 import * as rules from '../rules.ts';
-import { checkpointing } from '#protocols/slots/setting.ts';
+import { checkpointing } from '#protocols/shared/slots/setting.ts';
 
 export const pbftHarness = harnessOf(pbft, {
   create: (context, snapshots) => createReplica(context, rules, checkpointing(snapshots)),

@@ -1,14 +1,14 @@
 /** The invariants of PBFT, checked from outside the replicas. */
-import type { Checker, DiskOf, Violation } from '#protocols/checking/checker.ts';
-import { wasExecuted } from '#protocols/contract/client.ts';
-import { canonical } from '#protocols/kit/encoding/canonical.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import { Violations, Incarnations } from '#protocols/kit/incarnations.ts';
-import type { Event, Json } from '#protocols/contract/replica.ts';
-import { SlotInvariants } from '#protocols/slots/testing.ts';
-import { notYetSigned, type Signed } from '#protocols/kit/signatures/signed.ts';
-import { digits } from '#protocols/slots/durable.ts';
+import type { Checker, DiskOf, Violation } from '#protocols/shared/checking/checker.ts';
+import { wasExecuted } from '#protocols/shared/contract/client.ts';
+import { canonical } from '#protocols/shared/kit/encoding/canonical.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { Violations, Incarnations } from '#protocols/shared/kit/incarnations.ts';
+import type { Event, Json } from '#protocols/shared/contract/replica.ts';
+import { SlotInvariants } from '#protocols/shared/slots/testing.ts';
+import { notYetSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
+import { digits } from '#protocols/shared/slots/durable.ts';
 import type { PbftNote } from '../events.ts';
 import type {
   NewView,
@@ -18,12 +18,12 @@ import type {
   PrePrepare,
   ViewChange,
 } from '../messages.ts';
-import type { Checkpoint } from '#protocols/slots/messages.ts';
-import { requestKey } from '#protocols/kit/requests/signed-batch.ts';
+import type { Checkpoint } from '#protocols/shared/slots/messages.ts';
+import { requestKey } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { isNear, reasonToRefuseViewChange, stableProof } from '../rules.ts';
 import type { PbftEffect, PbftState, Slot } from '../state.ts';
 import { primaryOf, type Setting } from '../setting.ts';
-import { quorumOf } from '#protocols/slots/setting.ts';
+import { quorumOf } from '#protocols/shared/slots/setting.ts';
 
 // Invariants of a whole cluster over its history. The checker sees every replica. Feed it the state of each honest
 // replica after each step, and the effects of the step.

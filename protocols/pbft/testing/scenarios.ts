@@ -1,12 +1,12 @@
-/** Moments of PBFT that people ask about. `tests/ui/alone/scenarios.test.ts` checks what the captions say. */
-import type { Scenario } from '#protocols/checking/scenario.ts';
+/** Moments of PBFT that people ask about. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
+import type { Scenario } from '#protocols/shared/checking/scenario.ts';
 import {
   quietWorld,
   stepsAt,
   type ScriptAction,
   type Script,
   type ScriptStep,
-} from '#protocols/checking/schedule.ts';
+} from '#protocols/shared/checking/schedule.ts';
 
 const paint = (at: number, value: string, client = 1): ScriptStep => ({
   type: 'request',

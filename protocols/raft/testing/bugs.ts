@@ -1,10 +1,10 @@
 /** The classic mistakes. Each is the honest protocol with a rule or two replaced: the checkers must notice. */
 import * as honest from '../rules.ts';
-import type { Bug } from '#protocols/checking/harness.ts';
-import { clientId, ownerOf, type ReplicaId } from '#protocols/contract/ids.ts';
-import { majority, majorityReached } from '#protocols/contract/quorum.ts';
-import { lastIndexOf, lastPositionOf, placedAt } from '#protocols/log/log.ts';
-import { compacting } from '#protocols/log/testing.ts';
+import type { Bug } from '#protocols/shared/checking/harness.ts';
+import { clientId, ownerOf, type ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { majority, majorityReached } from '#protocols/shared/contract/quorum.ts';
+import { lastIndexOf, lastPositionOf, placedAt } from '#protocols/shared/log/log.ts';
+import { compacting } from '#protocols/shared/log/testing.ts';
 import type { RaftNote } from '../events.ts';
 import type { RaftMessage, RequestVote } from '../messages.ts';
 import { createReplica } from '../replica.ts';

@@ -1,16 +1,25 @@
 /** The lies that a replica can tell in Raft, which tolerates no liar. */
-import { falsified } from '#protocols/byzantine/clients.ts';
-import { editSends, send, victimsOf } from '#protocols/byzantine/edits.ts';
-import { genericBehaviours } from '#protocols/byzantine/menu.ts';
-import type { Mutator } from '#protocols/byzantine/mutator.ts';
-import type { Behaviour, BehaviourKind, LiarContext, Lie } from '#protocols/checking/behaviour.ts';
-import { type ClientMessage, type ClientReply, isQuery } from '#protocols/contract/client.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import { Service } from '#protocols/contract/service.ts';
-import type { EvidenceKind } from '#protocols/kit/evidence/evidence.ts';
-import type { Signed } from '#protocols/kit/signatures/signed.ts';
-import { lastIndexOf, lastPositionOf } from '#protocols/log/log.ts';
-import { falsifiedEntries, withoutForwarded } from '#protocols/log/testing.ts';
+import { falsified } from '#protocols/shared/byzantine/clients.ts';
+import { editSends, send, victimsOf } from '#protocols/shared/byzantine/edits.ts';
+import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
+import type { Mutator } from '#protocols/shared/byzantine/mutator.ts';
+import type {
+  Behaviour,
+  BehaviourKind,
+  LiarContext,
+  Lie,
+} from '#protocols/shared/checking/behaviour.ts';
+import {
+  type ClientMessage,
+  type ClientReply,
+  isQuery,
+} from '#protocols/shared/contract/client.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { Service } from '#protocols/shared/contract/service.ts';
+import type { EvidenceKind } from '#protocols/shared/kit/evidence/evidence.ts';
+import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
+import { lastIndexOf, lastPositionOf } from '#protocols/shared/log/log.ts';
+import { falsifiedEntries, withoutForwarded } from '#protocols/shared/log/testing.ts';
 import type { RaftNote } from '../events.ts';
 import type { AppendEntries, InstallSnapshot, RaftMessage } from '../messages.ts';
 import { configurationOf, type RaftEffect, type RaftState } from '../state.ts';

@@ -1,7 +1,7 @@
 /** The deep states of Raft, and the numbers that its answers repeat. */
-import type { DeepState } from '#protocols/checking/harness.ts';
-import { repeatsIn } from '#protocols/checking/repeats.ts';
-import { logTruncated, readIndexRepeat, snapshotInstalled } from '#protocols/log/testing.ts';
+import type { DeepState } from '#protocols/shared/checking/harness.ts';
+import { repeatsIn } from '#protocols/shared/checking/repeats.ts';
+import { logTruncated, readIndexRepeat, snapshotInstalled } from '#protocols/shared/log/testing.ts';
 import type { RaftMessage } from '../messages.ts';
 import type { RaftNote } from '../events.ts';
 import type { RaftState } from '../state.ts';

@@ -1,7 +1,7 @@
 /** What tests, the simulator and liars need from Raft. */
-import { genericCards } from '#protocols/byzantine/menu.ts';
-import { harnessOf, type Milestone, typesIn } from '#protocols/checking/harness.ts';
-import { compacting } from '#protocols/log/testing.ts';
+import { genericCards } from '#protocols/shared/byzantine/menu.ts';
+import { harnessOf, type Milestone, typesIn } from '#protocols/shared/checking/harness.ts';
+import { compacting } from '#protocols/shared/log/testing.ts';
 import type { RaftNote } from '../events.ts';
 import { messageSchema } from '../messages.ts';
 import { raft } from '../protocol.ts';

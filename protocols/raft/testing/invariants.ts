@@ -1,12 +1,12 @@
 /** The invariants of Raft, checked from outside the replicas. */
-import type { Checker, DiskOf, Violation } from '#protocols/checking/checker.ts';
-import { ServiceInvariants } from '#protocols/checking/service-invariants.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import { majority } from '#protocols/contract/quorum.ts';
-import { Violations, Incarnations } from '#protocols/kit/incarnations.ts';
-import { isSame } from '#protocols/kit/same.ts';
-import { logKey, snapshotPositionOf } from '#protocols/log/durable.ts';
+import type { Checker, DiskOf, Violation } from '#protocols/shared/checking/checker.ts';
+import { ServiceInvariants } from '#protocols/shared/checking/service-invariants.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { majority } from '#protocols/shared/contract/quorum.ts';
+import { Violations, Incarnations } from '#protocols/shared/kit/incarnations.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import { logKey, snapshotPositionOf } from '#protocols/shared/log/durable.ts';
 import {
   type Configuration,
   entryAt,
@@ -18,7 +18,7 @@ import {
   type LogPosition,
   placedAt,
   termAt,
-} from '#protocols/log/log.ts';
+} from '#protocols/shared/log/log.ts';
 import type { RaftNote } from '../events.ts';
 import type { RaftMessage } from '../messages.ts';
 import { isUpToDate } from '../rules.ts';

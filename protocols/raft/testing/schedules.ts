@@ -1,5 +1,5 @@
 /** Schedules that trigger a mistake of `bugs.ts` directly. */
-import { quietWorld, type Script, type ScriptStep } from '#protocols/checking/schedule.ts';
+import { quietWorld, type Script, type ScriptStep } from '#protocols/shared/checking/schedule.ts';
 
 const tenfold = 9_000_000;
 

@@ -1,6 +1,6 @@
 /** The classic mistakes. Each replaces one rule of the honest protocol; the checkers must notice. */
-import type { Bug } from '#protocols/checking/harness.ts';
-import { checkpointing, quorumOf } from '#protocols/slots/setting.ts';
+import type { Bug } from '#protocols/shared/checking/harness.ts';
+import { checkpointing, quorumOf } from '#protocols/shared/slots/setting.ts';
 import type { TendermintNote } from '../events.ts';
 import type { TendermintMessage } from '../messages.ts';
 import { createReplica } from '../replica.ts';

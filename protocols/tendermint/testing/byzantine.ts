@@ -6,19 +6,19 @@ import {
   halfOf,
   send,
   victimsOf,
-} from '#protocols/byzantine/edits.ts';
-import { genericBehaviours } from '#protocols/byzantine/menu.ts';
-import { forge, isOwn, type Mutator, withoutClient } from '#protocols/byzantine/mutator.ts';
-import { otherBatch, waitingForTwo } from '#protocols/byzantine/two-commands.ts';
-import { tampering } from '#protocols/byzantine/tampering.ts';
-import type { BehaviourKind, LiarContext } from '#protocols/checking/behaviour.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import type { Event } from '#protocols/contract/replica.ts';
-import { type Batch, firstBatch } from '#protocols/kit/requests/signed-batch.ts';
-import { toBeSigned } from '#protocols/kit/signatures/signed.ts';
-import { digestOf } from '#protocols/slots/messages.ts';
-import { corruptState } from '#protocols/slots/testing.ts';
+} from '#protocols/shared/byzantine/edits.ts';
+import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
+import { forge, isOwn, type Mutator, withoutClient } from '#protocols/shared/byzantine/mutator.ts';
+import { otherBatch, waitingForTwo } from '#protocols/shared/byzantine/two-commands.ts';
+import { tampering } from '#protocols/shared/byzantine/tampering.ts';
+import type { BehaviourKind, LiarContext } from '#protocols/shared/checking/behaviour.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Event } from '#protocols/shared/contract/replica.ts';
+import { type Batch, firstBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
+import { toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
+import { digestOf } from '#protocols/shared/slots/messages.ts';
+import { corruptState } from '#protocols/shared/slots/testing.ts';
 import type { TendermintNote } from '../events.ts';
 import type { OfRound, TendermintMessage, Vote } from '../messages.ts';
 import { proposerOf } from '../rules.ts';

@@ -1,6 +1,6 @@
 /** The deep states of Tendermint. */
-import type { DeepState } from '#protocols/checking/harness.ts';
-import { stateInstalled } from '#protocols/slots/testing.ts';
+import type { DeepState } from '#protocols/shared/checking/harness.ts';
+import { stateInstalled } from '#protocols/shared/slots/testing.ts';
 import type { TendermintNote } from '../events.ts';
 import type { TendermintState } from '../state.ts';
 

@@ -1,9 +1,9 @@
 /** What tests, the simulator and liars need of Tendermint. */
-import { genericCards } from '#protocols/byzantine/menu.ts';
-import { harnessOf } from '#protocols/checking/harness.ts';
-import { faultsTolerated } from '#protocols/contract/quorum.ts';
-import { checkpointing } from '#protocols/slots/setting.ts';
-import { pieceRepeat, slotMilestoneOf } from '#protocols/slots/testing.ts';
+import { genericCards } from '#protocols/shared/byzantine/menu.ts';
+import { harnessOf } from '#protocols/shared/checking/harness.ts';
+import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
+import { checkpointing } from '#protocols/shared/slots/setting.ts';
+import { pieceRepeat, slotMilestoneOf } from '#protocols/shared/slots/testing.ts';
 import { tendermint } from '../protocol.ts';
 import { createReplica } from '../replica.ts';
 import * as rules from '../rules.ts';

@@ -1,12 +1,12 @@
 /** The invariants of Tendermint, checked from outside the replicas. */
-import type { Checker, DiskOf, Violation } from '#protocols/checking/checker.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import type { Event } from '#protocols/contract/replica.ts';
-import { Violations, Incarnations } from '#protocols/kit/incarnations.ts';
-import { digits } from '#protocols/slots/durable.ts';
-import { quorumOf, weakQuorumOf } from '#protocols/slots/setting.ts';
-import { differs, SlotInvariants } from '#protocols/slots/testing.ts';
+import type { Checker, DiskOf, Violation } from '#protocols/shared/checking/checker.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Event } from '#protocols/shared/contract/replica.ts';
+import { Violations, Incarnations } from '#protocols/shared/kit/incarnations.ts';
+import { digits } from '#protocols/shared/slots/durable.ts';
+import { quorumOf, weakQuorumOf } from '#protocols/shared/slots/setting.ts';
+import { differs, SlotInvariants } from '#protocols/shared/slots/testing.ts';
 import type { TendermintNote } from '../events.ts';
 import type { OfRound, Prevote, TendermintMessage } from '../messages.ts';
 import { decidedIn } from '../rounds.ts';

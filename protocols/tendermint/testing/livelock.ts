@@ -4,15 +4,15 @@
  * replica only, which is not the next proposer. If the others do not learn of that lock in time, its holder refuses the
  * next proposal, and the liar can do the same again.
  */
-import type { Violation } from '#protocols/checking/checker.ts';
-import type { TestHarness } from '#protocols/checking/harness.ts';
-import { findLasso } from '#protocols/checking/lasso.ts';
-import type { SignedRequest } from '#protocols/contract/client.ts';
-import { clientId, type ReplicaId } from '#protocols/contract/ids.ts';
-import type { Event, Replica } from '#protocols/contract/replica.ts';
-import { Service } from '#protocols/contract/service.ts';
-import { profiles } from '#protocols/contract/timing.ts';
-import { toBeSigned } from '#protocols/kit/signatures/signed.ts';
+import type { Violation } from '#protocols/shared/checking/checker.ts';
+import type { TestHarness } from '#protocols/shared/checking/harness.ts';
+import { findLasso } from '#protocols/shared/checking/lasso.ts';
+import type { SignedRequest } from '#protocols/shared/contract/client.ts';
+import { clientId, type ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Event, Replica } from '#protocols/shared/contract/replica.ts';
+import { Service } from '#protocols/shared/contract/service.ts';
+import { profiles } from '#protocols/shared/contract/timing.ts';
+import { toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
 import type { TendermintNote } from '../events.ts';
 import type { TendermintMessage } from '../messages.ts';
 import { prevoteFor } from '../rules.ts';

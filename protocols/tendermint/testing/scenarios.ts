@@ -1,5 +1,5 @@
-/** Moments of Tendermint that people ask about. `tests/ui/alone/scenarios.test.ts` checks what the captions say. */
-import type { Scenario, Stop } from '#protocols/checking/scenario.ts';
+/** Moments of Tendermint that people ask about. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
+import type { Scenario, Stop } from '#protocols/shared/checking/scenario.ts';
 import { amnesia, deadProposer, lockOpens, oldProof } from './schedules.ts';
 
 /** The moment after move number `move` of a schedule. */

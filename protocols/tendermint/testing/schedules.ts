@@ -4,7 +4,7 @@ import {
   quietWorld,
   type Script,
   stepsAt,
-} from '#protocols/checking/schedule.ts';
+} from '#protocols/shared/checking/schedule.ts';
 import type { Step } from '../state.ts';
 
 /** What happens at one tick. */

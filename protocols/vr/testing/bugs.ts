@@ -1,11 +1,11 @@
 /** The classic mistakes. Each is the honest protocol with a rule replaced, or with a step added. */
 import * as honest from '../rules.ts';
 import * as schedules from './schedules.ts';
-import type { Bug } from '#protocols/checking/harness.ts';
-import { majority } from '#protocols/contract/quorum.ts';
-import { truncationWrite } from '#protocols/log/durable.ts';
-import { lastIndexOf, lastPositionOf, truncateFrom } from '#protocols/log/log.ts';
-import { compacting } from '#protocols/log/testing.ts';
+import type { Bug } from '#protocols/shared/checking/harness.ts';
+import { majority } from '#protocols/shared/contract/quorum.ts';
+import { truncationWrite } from '#protocols/shared/log/durable.ts';
+import { lastIndexOf, lastPositionOf, truncateFrom } from '#protocols/shared/log/log.ts';
+import { compacting } from '#protocols/shared/log/testing.ts';
 import type { VrNote } from '../events.ts';
 import type { VrMessage } from '../messages.ts';
 import { createReplica } from '../replica.ts';

@@ -1,7 +1,7 @@
 /** The deep states of VR, and the numbers that its answers repeat. */
-import type { DeepState } from '#protocols/checking/harness.ts';
-import { repeatsIn } from '#protocols/checking/repeats.ts';
-import { logTruncated, readIndexRepeat, snapshotInstalled } from '#protocols/log/testing.ts';
+import type { DeepState } from '#protocols/shared/checking/harness.ts';
+import { repeatsIn } from '#protocols/shared/checking/repeats.ts';
+import { logTruncated, readIndexRepeat, snapshotInstalled } from '#protocols/shared/log/testing.ts';
 import type { VrMessage } from '../messages.ts';
 import type { VrNote } from '../events.ts';
 import { memoryOnly, type VrState } from '../state.ts';

@@ -1,8 +1,8 @@
 /** What tests, the simulator and liars need from VR. */
 import * as rules from '../rules.ts';
-import { genericCards } from '#protocols/byzantine/menu.ts';
-import { harnessOf } from '#protocols/checking/harness.ts';
-import { compacting } from '#protocols/log/testing.ts';
+import { genericCards } from '#protocols/shared/byzantine/menu.ts';
+import { harnessOf } from '#protocols/shared/checking/harness.ts';
+import { compacting } from '#protocols/shared/log/testing.ts';
 import { vr } from '../protocol.ts';
 import { createReplica } from '../replica.ts';
 import { memoryOnly } from '../state.ts';

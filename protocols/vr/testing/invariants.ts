@@ -1,12 +1,12 @@
 /** The invariants VRI1 to VRI7 of the README, checked from outside after every step. The simulator checks VRI8. */
-import type { Checker, DiskOf, Violation } from '#protocols/checking/checker.ts';
-import { ServiceInvariants } from '#protocols/checking/service-invariants.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { DurableState } from '#protocols/contract/replica.ts';
-import { Violations, Incarnations } from '#protocols/kit/incarnations.ts';
-import { isSame } from '#protocols/kit/same.ts';
-import { logKey, snapshotPositionOf } from '#protocols/log/durable.ts';
-import { entryAt, lastIndexOf, type LogEntry } from '#protocols/log/log.ts';
+import type { Checker, DiskOf, Violation } from '#protocols/shared/checking/checker.ts';
+import { ServiceInvariants } from '#protocols/shared/checking/service-invariants.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { DurableState } from '#protocols/shared/contract/replica.ts';
+import { Violations, Incarnations } from '#protocols/shared/kit/incarnations.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import { logKey, snapshotPositionOf } from '#protocols/shared/log/durable.ts';
+import { entryAt, lastIndexOf, type LogEntry } from '#protocols/shared/log/log.ts';
 import type { VrNote } from '../events.ts';
 import type { VrMessage } from '../messages.ts';
 import { primaryOf } from '../rules.ts';

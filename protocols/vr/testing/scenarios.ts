@@ -1,5 +1,5 @@
-/** Moments of VR that people ask about. `tests/ui/alone/scenarios.test.ts` checks what the captions say. */
-import type { Scenario, Stop } from '#protocols/checking/scenario.ts';
+/** Moments of VR that people ask about. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
+import type { Scenario, Stop } from '#protocols/shared/checking/scenario.ts';
 import { longestLoses, oneMissesStart, withoutDisks } from './schedules.ts';
 
 const beforeTheChoice: readonly Stop[] = [

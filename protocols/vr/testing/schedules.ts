@@ -5,7 +5,7 @@ import {
   type Script,
   stepsAt,
   type ScriptWorld,
-} from '#protocols/checking/schedule.ts';
+} from '#protocols/shared/checking/schedule.ts';
 import { memoryOnly, timers } from '../state.ts';
 
 export const write = (client: number, value: string): ScriptAction => ({

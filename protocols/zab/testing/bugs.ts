@@ -1,7 +1,7 @@
 /** The classic mistakes. Each is the honest protocol with a rule replaced: the checkers must notice. */
-import type { Bug } from '#protocols/checking/harness.ts';
-import { appendTo, lastPositionOf } from '#protocols/log/log.ts';
-import { compacting } from '#protocols/log/testing.ts';
+import type { Bug } from '#protocols/shared/checking/harness.ts';
+import { appendTo, lastPositionOf } from '#protocols/shared/log/log.ts';
+import { compacting } from '#protocols/shared/log/testing.ts';
 import type { ZabNote } from '../events.ts';
 import type { ZabMessage } from '../messages.ts';
 import { createReplica } from '../replica.ts';

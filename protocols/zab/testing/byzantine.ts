@@ -1,10 +1,10 @@
 /** The lies that a replica can tell in Zab, which tolerates no liar. */
-import { editSends, halfOf, send, victimsOf } from '#protocols/byzantine/edits.ts';
-import { genericBehaviours } from '#protocols/byzantine/menu.ts';
-import type { Mutator } from '#protocols/byzantine/mutator.ts';
-import type { BehaviourKind } from '#protocols/checking/behaviour.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import { falsifiedEntries, withoutForwarded } from '#protocols/log/testing.ts';
+import { editSends, halfOf, send, victimsOf } from '#protocols/shared/byzantine/edits.ts';
+import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
+import type { Mutator } from '#protocols/shared/byzantine/mutator.ts';
+import type { BehaviourKind } from '#protocols/shared/checking/behaviour.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { falsifiedEntries, withoutForwarded } from '#protocols/shared/log/testing.ts';
 import type { ZabNote } from '../events.ts';
 import type { ZabMessage } from '../messages.ts';
 import type { ZabState } from '../state.ts';

@@ -1,7 +1,7 @@
 /** What tests, the simulator and liars need from Zab. */
-import { genericCards } from '#protocols/byzantine/menu.ts';
-import { harnessOf } from '#protocols/checking/harness.ts';
-import { compacting } from '#protocols/log/testing.ts';
+import { genericCards } from '#protocols/shared/byzantine/menu.ts';
+import { harnessOf } from '#protocols/shared/checking/harness.ts';
+import { compacting } from '#protocols/shared/log/testing.ts';
 import { zab } from '../protocol.ts';
 import { createReplica } from '../replica.ts';
 import * as rules from '../rules.ts';

@@ -1,18 +1,18 @@
 /** The invariants of Zab, checked from outside the replicas. */
-import type { Checker, DiskOf, Violation } from '#protocols/checking/checker.ts';
-import { ServiceInvariants } from '#protocols/checking/service-invariants.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { majority } from '#protocols/contract/quorum.ts';
-import { Violations } from '#protocols/kit/incarnations.ts';
-import { isSame } from '#protocols/kit/same.ts';
-import { logKey, snapshotPositionOf } from '#protocols/log/durable.ts';
+import type { Checker, DiskOf, Violation } from '#protocols/shared/checking/checker.ts';
+import { ServiceInvariants } from '#protocols/shared/checking/service-invariants.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { majority } from '#protocols/shared/contract/quorum.ts';
+import { Violations } from '#protocols/shared/kit/incarnations.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import { logKey, snapshotPositionOf } from '#protocols/shared/log/durable.ts';
 import {
   entryAt,
   lastIndexOf,
   latestConfiguration,
   termAt,
   type LogEntry,
-} from '#protocols/log/log.ts';
+} from '#protocols/shared/log/log.ts';
 import type { ZabNote } from '../events.ts';
 import type { ZabMessage } from '../messages.ts';
 import type { ZabEffect, ZabState } from '../state.ts';

@@ -1,5 +1,5 @@
-/** What Zab is known for. `tests/ui/alone/scenarios.test.ts` checks what the captions say. */
-import type { Scenario } from '#protocols/checking/scenario.ts';
+/** What Zab is known for. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
+import type { Scenario } from '#protocols/shared/checking/scenario.ts';
 import {
   byHand,
   crash,

@@ -4,7 +4,7 @@ import {
   stepsAt,
   type ScriptAction,
   type Script,
-} from '#protocols/checking/schedule.ts';
+} from '#protocols/shared/checking/schedule.ts';
 
 /** What happens at one tick. */
 export type Move = ScriptAction | readonly ScriptAction[];

@@ -1,6 +1,6 @@
 /** The command line of `npm run judge`. */
 import { availableParallelism } from 'node:os';
-import type { StageNumber } from '#lib/judge/run.ts';
+import type { StageNumber } from '#features/own-code/judge/run.ts';
 import { integer, parsedWithFiles } from '../command-line.ts';
 import { BadArguments } from '../command.ts';
 

@@ -1,13 +1,17 @@
 /** Judges one file in a thread of its own, so that nothing in it can stop the others. */
 import { resolve } from 'node:path';
-import { fileSilenceMsMax } from '#protocols/contract/sandbox.ts';
-import { budgets, OverBudget } from '#lib/budget/limits.ts';
-import { Stalled, supervise } from '#lib/budget/supervisor.ts';
-import type { JudgeOrder } from '#lib/judge/jobs.ts';
-import { codeLink } from '#lib/judge/link.ts';
-import type { RuleId } from '#lib/judge/rules.ts';
-import type { StageNumber } from '#lib/judge/run.ts';
-import { type JudgeProgress, type Verdict, verdictSentence } from '#lib/judge/verdict.ts';
+import { fileSilenceMsMax } from '#protocols/shared/contract/sandbox.ts';
+import { budgets, OverBudget } from '#runtime/budget/limits.ts';
+import { Stalled, supervise } from '#runtime/budget/supervisor.ts';
+import type { JudgeOrder } from '#features/own-code/judge/jobs.ts';
+import { codeLink } from '#features/own-code/judge/link.ts';
+import type { RuleId } from '#features/own-code/judge/rules.ts';
+import type { StageNumber } from '#features/own-code/judge/run.ts';
+import {
+  type JudgeProgress,
+  type Verdict,
+  verdictSentence,
+} from '#features/own-code/judge/verdict.ts';
 import { BadArguments, readFile, threadsFor } from '../command.ts';
 import type { JudgeArguments } from './arguments.ts';
 
@@ -27,7 +31,10 @@ export interface JudgedFile {
   } | null;
 }
 
-const startThread = threadsFor(new URL('../../lib/judge/jobs.ts', import.meta.url), 'judgeJob');
+const startThread = threadsFor(
+  new URL('../../lib/features/own-code/judge/jobs.ts', import.meta.url),
+  'judgeJob',
+);
 
 function judged(
   file: string,

@@ -1,16 +1,16 @@
 /** Parses the command lines of `npm run simulate` and `npm run bugs`. */
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
-import type { AnyHarness, Bug, Variant } from '#protocols/checking/harness.ts';
-import type { Script } from '#protocols/checking/schedule.ts';
-import { switchesProblem, votersMinOf } from '#protocols/contract/switches.ts';
+import type { AnyHarness, Bug, Variant } from '#protocols/shared/checking/harness.ts';
+import type { Script } from '#protocols/shared/checking/schedule.ts';
+import { switchesProblem, votersMinOf } from '#protocols/shared/contract/switches.ts';
 import { defaultProtocol, protocolNamed, protocolNames } from '#protocols/registry.ts';
-import { budgets } from '#lib/budget/limits.ts';
-import type { CampaignPlan } from '#lib/simulator/campaign.ts';
+import { budgets } from '#runtime/budget/limits.ts';
+import type { CampaignPlan } from '#runtime/simulator/campaign.ts';
 import { BadArguments } from '../command.ts';
 import { integer, oneOf, parsed, range, type GivenOptions } from '../command-line.ts';
-import { tacticNames } from '#lib/simulator/faults/tactics/strategy.ts';
-import { modes } from '#lib/simulator/run.ts';
+import { tacticNames } from '#runtime/simulator/faults/tactics/strategy.ts';
+import { modes } from '#runtime/simulator/run.ts';
 import { readScript } from './script-file.ts';
 
 type AnyBug = Bug<unknown, unknown, unknown>;

@@ -1,5 +1,5 @@
 /** One process of the bug lab: receives the place of a bug in the list, hunts it, and returns the result. */
-import { hunt, type Hunt } from '#lib/simulator/bug-lab.ts';
+import { hunt, type Hunt } from '#runtime/simulator/bug-lab.ts';
 import { bugsArguments } from './arguments.ts';
 
 export interface Hunted extends Hunt {

@@ -1,6 +1,6 @@
 /** One process of a campaign: receives seeds, runs them, and returns the results, until there are no more. */
 import { simulateArguments } from './arguments.ts';
-import { campaign } from '#lib/simulator/campaign.ts';
+import { campaign } from '#runtime/simulator/campaign.ts';
 import type { Portion, Share } from './jobs.ts';
 
 const { harness, bug, plan, checkers } = await simulateArguments(process.argv.slice(2));

@@ -1,8 +1,8 @@
 /** Runs a campaign in several processes. Each takes a few seeds at a time, and the results are added up. */
 import { fork, type Serializable } from 'node:child_process';
 import { once } from 'node:events';
-import type { CampaignPlan } from '#lib/simulator/campaign.ts';
-import { addSummary, emptySummary, type RunSummary } from '#lib/simulator/summary.ts';
+import type { CampaignPlan } from '#runtime/simulator/campaign.ts';
+import { addSummary, emptySummary, type RunSummary } from '#runtime/simulator/summary.ts';
 
 /** Seeds `first` to `last` for a cluster of `nodes`. */
 export interface Portion {

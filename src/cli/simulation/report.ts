@@ -1,11 +1,11 @@
 /** Reports of a campaign: text for people, and JSON. */
-import type { AnyHarness } from '#protocols/checking/harness.ts';
+import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import type { SimulateArguments } from './arguments.ts';
-import { modeOf, reachedIn } from '#lib/simulator/campaign.ts';
-import { faultTitles, type FaultId } from '#lib/simulator/faults/counts.ts';
-import { scriptLink } from '#lib/simulator/scripts/script-link.ts';
-import { shortIds } from '#lib/simulator/story.ts';
-import type { Failure, RunSummary } from '#lib/simulator/summary.ts';
+import { modeOf, reachedIn } from '#runtime/simulator/campaign.ts';
+import { faultTitles, type FaultId } from '#runtime/simulator/faults/counts.ts';
+import { scriptLink } from '#runtime/simulator/scripts/script-link.ts';
+import { shortIds } from '#runtime/simulator/story.ts';
+import type { Failure, RunSummary } from '#runtime/simulator/summary.ts';
 
 /** Seconds. `cpu` includes all threads of the process, also garbage collector and compiler. */
 export interface Spent {

@@ -1,13 +1,13 @@
 /** Reads a script from a file, and plays it within a budget of time. */
-import type { Script } from '#protocols/checking/schedule.ts';
+import type { Script } from '#protocols/shared/checking/schedule.ts';
 import { BadArguments, processorNow, progressPrinter, readFile, threadsFor } from '../command.ts';
-import { budgets, OverBudget } from '#lib/budget/limits.ts';
-import { isTooLong } from '#lib/budget/time.ts';
-import { summarizeScript } from '#lib/simulator/campaign.ts';
-import type { RunOptions } from '#lib/simulator/run.ts';
-import { scriptFrom } from '#lib/simulator/scripts/script-check.ts';
-import type { RunSummary } from '#lib/simulator/summary.ts';
-import { checkPast } from '#lib/simulator/scripts/trial.ts';
+import { budgets, OverBudget } from '#runtime/budget/limits.ts';
+import { isTooLong } from '#runtime/budget/time.ts';
+import { summarizeScript } from '#runtime/simulator/campaign.ts';
+import type { RunOptions } from '#runtime/simulator/run.ts';
+import { scriptFrom } from '#runtime/simulator/scripts/script-check.ts';
+import type { RunSummary } from '#runtime/simulator/summary.ts';
+import { checkPast } from '#runtime/simulator/scripts/trial.ts';
 
 /** @throws BadArguments if the file is no valid script */
 export function readScript(file: string): Script {
@@ -35,7 +35,10 @@ export async function playScript(
   let begun = processorNow();
   await checkPast(
     script,
-    threadsFor(new URL('../../lib/simulator/scripts/trial.ts', import.meta.url), 'tryScript'),
+    threadsFor(
+      new URL('../../lib/runtime/simulator/scripts/trial.ts', import.meta.url),
+      'tryScript',
+    ),
     {
       signal: trial.signal,
       stallMs: (budgets.stallMsMax * budgetMs) / budgets.simulation.commandMs,

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import NotFound from '#lib/ui/site/NotFound.svelte';
+  import NotFound from '#ui/base/site/NotFound.svelte';
 </script>
 
 <NotFound what="page" />

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import AboutPage from '#lib/ui/home/AboutPage.svelte';
+  import AboutPage from '#app/home/AboutPage.svelte';
 </script>
 
 <AboutPage />

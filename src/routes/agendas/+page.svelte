@@ -1,5 +1,5 @@
 <script lang="ts">
-  import AgendasPage from '#lib/ui/agenda/editor/AgendasPage.svelte';
+  import AgendasPage from '#features/workshop/ui/agenda/editor/AgendasPage.svelte';
 </script>
 
 <AgendasPage />

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import BanksPage from '#lib/ui/banks/BanksPage.svelte';
+  import BanksPage from '#features/banks/ui/BanksPage.svelte';
 </script>
 
 <BanksPage />

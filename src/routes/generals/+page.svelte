@@ -1,5 +1,5 @@
 <script lang="ts">
-  import Exhibit from '#lib/ui/exhibits/generals/Exhibit.svelte';
+  import Exhibit from '#features/reference/exhibits/generals/Exhibit.svelte';
 </script>
 
 <Exhibit />

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import LearnPage from '#lib/ui/learn/LearnPage.svelte';
+  import LearnPage from '#features/workshop/ui/learn/LearnPage.svelte';
 </script>
 
 <LearnPage />

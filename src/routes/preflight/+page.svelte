@@ -1,5 +1,5 @@
 <script lang="ts">
-  import Preflight from '#lib/ui/preflight/Preflight.svelte';
+  import Preflight from '#ui/screens/preflight/Preflight.svelte';
 </script>
 
 <Preflight />

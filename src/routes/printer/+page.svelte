@@ -1,5 +1,5 @@
 <script lang="ts">
-  import PrinterPage from '#lib/ui/printer/PrinterPage.svelte';
+  import PrinterPage from '#features/printer/ui/PrinterPage.svelte';
 </script>
 
 <PrinterPage />

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import ProtocolsPage from '#lib/ui/protocol-pages/ProtocolsPage.svelte';
+  import ProtocolsPage from '#features/reference/protocol-pages/ProtocolsPage.svelte';
 </script>
 
 <ProtocolsPage />

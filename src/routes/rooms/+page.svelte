@@ -1,5 +1,5 @@
 <script lang="ts">
-  import RoomsPage from '#lib/ui/app/RoomsPage.svelte';
+  import RoomsPage from '#app/shell/RoomsPage.svelte';
 </script>
 
 <RoomsPage />

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import ScenariosPage from '#lib/ui/home/ScenariosPage.svelte';
+  import ScenariosPage from '#app/home/ScenariosPage.svelte';
 </script>
 
 <ScenariosPage />

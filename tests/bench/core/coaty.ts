@@ -7,8 +7,8 @@
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
-import type { ClientRequest } from '#protocols/contract/client.ts';
-import { Service } from '#protocols/contract/service.ts';
+import type { ClientRequest } from '#protocols/shared/contract/client.ts';
+import { Service } from '#protocols/shared/contract/service.ts';
 import { ClosedLoop, type Load, type Subject } from './subject.ts';
 
 const folder = fileURLToPath(new URL('./peer', import.meta.url));

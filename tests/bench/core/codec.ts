@@ -1,7 +1,7 @@
 /** Compares the cost of encoding and decoding a message with the binary codec and with JSON. */
 import type { RaftMessage } from '#protocols/raft/messages.ts';
 import { raft } from '#protocols/raft/protocol.ts';
-import { Envelopes } from '#lib/host/envelopes.ts';
+import { Envelopes } from '#runtime/host/envelopes.ts';
 import { interleaved, median, ratio, seconds, type BenchOptions, type Row } from './measure.ts';
 import { requestOf } from './subject.ts';
 

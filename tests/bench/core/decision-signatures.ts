@@ -3,8 +3,8 @@
  * in processor time, which depends little on other work of the machine.
  */
 import { ed25519 } from '@noble/curves/ed25519.js';
-import { byzantineQuorum } from '#protocols/contract/quorum.ts';
-import { createSign, createVerify } from '#lib/host/crypto/ed25519.ts';
+import { byzantineQuorum } from '#protocols/shared/contract/quorum.ts';
+import { createSign, createVerify } from '#runtime/host/crypto/ed25519.ts';
 import {
   costOf,
   median,

@@ -4,18 +4,18 @@
  */
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import type { SignedRequest } from '#protocols/contract/client.ts';
-import { clientId, type ReplicaId } from '#protocols/contract/ids.ts';
-import { memberIdOf } from '#protocols/contract/keys.ts';
-import { Service } from '#protocols/contract/service.ts';
-import type { SigningDomain } from '#protocols/kit/signatures/signed.ts';
-import { profiles } from '#protocols/contract/timing.ts';
-import { createSign, createVerify, type Sign, type Verify } from '#lib/host/crypto/ed25519.ts';
-import type { Environment, Outgoing } from '#lib/host/environment.ts';
-import { Host } from '#lib/host/host.ts';
-import { Intake } from '#lib/host/intake.ts';
-import { createEpochSigner, EpochVerifier } from '#lib/host/crypto/signatures.ts';
-import { inTurn } from '#lib/host/turns.ts';
+import type { SignedRequest } from '#protocols/shared/contract/client.ts';
+import { clientId, type ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { memberIdOf } from '#protocols/shared/contract/keys.ts';
+import { Service } from '#protocols/shared/contract/service.ts';
+import type { SigningDomain } from '#protocols/shared/kit/signatures/signed.ts';
+import { profiles } from '#protocols/shared/contract/timing.ts';
+import { createSign, createVerify, type Sign, type Verify } from '#runtime/host/crypto/ed25519.ts';
+import type { Environment, Outgoing } from '#runtime/host/environment.ts';
+import { Host } from '#runtime/host/host.ts';
+import { Intake } from '#runtime/host/intake.ts';
+import { createEpochSigner, EpochVerifier } from '#runtime/host/crypto/signatures.ts';
+import { inTurn } from '#runtime/host/turns.ts';
 import type { Measured } from './protocols.ts';
 import { requestOf } from './subject.ts';
 

@@ -1,9 +1,9 @@
 /** Measures the past that a screen of a busy room keeps: its memory after an hour, and the time to find a moment. */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { PictureHistory } from '#lib/ui/room/history.ts';
-import { pictureAt } from '#lib/ui/time/run.ts';
-import { busyRoom, linesOf } from '../../ui/time/busy-room.ts';
+import { PictureHistory } from '#ui/screens/room/history.ts';
+import { pictureAt } from '#ui/cluster/time/run.ts';
+import { busyRoom, linesOf } from '../../ui/cluster/time/busy-room.ts';
 import type { Row } from './measure.ts';
 
 setFlagsFromString('--expose-gc');

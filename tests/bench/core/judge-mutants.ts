@@ -2,9 +2,9 @@
  * Makes small mechanical changes to the right files, as a stand-in for wrong files that nobody has written yet. Many changes
  * leave a file right, so a person must read the ones that pass.
  */
-import { judgeFiles } from '#lib/judge/judge.ts';
-import { loadSandbox } from '#lib/sandbox/sandbox.ts';
-import { rightFiles } from '../../judge/files/index.ts';
+import { judgeFiles } from '#features/own-code/judge/judge.ts';
+import { loadSandbox } from '#runtime/sandbox/sandbox.ts';
+import { rightFiles } from '../../features/own-code/judge/files/index.ts';
 import { changesIn, draw, type Change } from '../../mutate/changes.ts';
 import type { Row } from './measure.ts';
 

@@ -1,8 +1,8 @@
-/** Measures the judge on the files of `tests/judge/files`, as a worker runs it: one file, one thread, all runs. */
-import { judgeFiles } from '#lib/judge/judge.ts';
-import { loadSandbox } from '#lib/sandbox/sandbox.ts';
-import type { Sandbox } from '#protocols/contract/sandbox.ts';
-import { rightFiles, wrongFiles } from '../../judge/files/index.ts';
+/** Measures the judge on the files of `tests/features/own-code/judge/files`, as a worker runs it: one file, one thread, all runs. */
+import { judgeFiles } from '#features/own-code/judge/judge.ts';
+import { loadSandbox } from '#runtime/sandbox/sandbox.ts';
+import type { Sandbox } from '#protocols/shared/contract/sandbox.ts';
+import { rightFiles, wrongFiles } from '../../features/own-code/judge/files/index.ts';
 import type { Row } from './measure.ts';
 
 function timedVerdict(sandbox: Sandbox, sources: readonly string[]) {

@@ -3,12 +3,12 @@
  * room's other writes take? The network has 20 ms and a little jitter, and a disk 5 ms. The simulator gives a replica's
  * own work no time.
  */
-import { quietWorld } from '#protocols/checking/schedule.ts';
-import { lockStateOf, printerKey } from '#protocols/programs/lock/text.ts';
+import { quietWorld } from '#protocols/shared/checking/schedule.ts';
+import { lockStateOf, printerKey } from '#features/printer/program/text.ts';
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
-import type { ClientCall } from '#lib/simulator/clients.ts';
-import { SimulatedPrinting } from '#lib/simulator/printing/printing.ts';
-import { Simulation } from '#lib/simulator/simulation.ts';
+import type { ClientCall } from '#runtime/simulator/clients.ts';
+import { SimulatedPrinting } from '#features/printer/simulation/printing.ts';
+import { Simulation } from '#runtime/simulator/simulation.ts';
 import type { Row } from './measure.ts';
 
 const people = 30;

@@ -1,5 +1,5 @@
 /** The measured Byzantine protocols and their settings. */
-import type { Protocol } from '#protocols/contract/protocol.ts';
+import type { Protocol } from '#protocols/shared/contract/protocol.ts';
 import type { BadgerNote } from '#protocols/honeybadger/events.ts';
 import type { BadgerMessage } from '#protocols/honeybadger/messages.ts';
 import { honeyBadger } from '#protocols/honeybadger/protocol.ts';

@@ -1,7 +1,7 @@
-/** Measures what it costs a busy replica to record a step (`src/lib/tab/replica/recorder.ts`), with the events of simulated replicas. */
-import { Service } from '#protocols/contract/service.ts';
-import { Recorder } from '#lib/tab/replica/recorder.ts';
-import { browserThread } from '#lib/platform/browser-thread.ts';
+/** Measures what it costs a busy replica to record a step (`src/lib/runtime/tab/replica/recorder.ts`), with the events of simulated replicas. */
+import { Service } from '#protocols/shared/contract/service.ts';
+import { Recorder } from '#runtime/tab/replica/recorder.ts';
+import { browserThread } from '#runtime/platform/browser-thread.ts';
 import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
 import { livesOf, stepsOf } from '../../protocols/fixtures/lives.ts';
 import { costOf, interleaved, median, type BenchOptions, type Row } from './measure.ts';

@@ -1,14 +1,14 @@
 /** Measures signatures in Node or in a browser's worker, in microseconds each. */
 import { ed25519 } from '@noble/curves/ed25519.js';
-import { memberIdOf } from '#protocols/contract/keys.ts';
-import { signedText, type Signed } from '#protocols/kit/signatures/signed.ts';
-import { claimsIn } from '#lib/host/crypto/claims.ts';
-import { createSign, createVerify, type Verify } from '#lib/host/crypto/ed25519.ts';
-import { createEpochSigner, EpochVerifier } from '#lib/host/crypto/signatures.ts';
-import type { Signer } from '#lib/host/crypto/signer.ts';
+import { memberIdOf } from '#protocols/shared/contract/keys.ts';
+import { signedText, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
+import { claimsIn } from '#runtime/host/crypto/claims.ts';
+import { createSign, createVerify, type Verify } from '#runtime/host/crypto/ed25519.ts';
+import { createEpochSigner, EpochVerifier } from '#runtime/host/crypto/signatures.ts';
+import type { Signer } from '#runtime/host/crypto/signer.ts';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { SymbolicKeys } from '#lib/simulator/signatures/symbolic.ts';
-import { inTurn } from '#lib/host/turns.ts';
+import { SymbolicKeys } from '#runtime/simulator/signatures/symbolic.ts';
+import { inTurn } from '#runtime/host/turns.ts';
 
 export type SignatureCosts = Readonly<Record<string, number>>;
 

@@ -1,6 +1,6 @@
 /** Measures the speed of the simulator, with and without checkers. */
 import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
-import { runSeed } from '#lib/simulator/run.ts';
+import { runSeed } from '#runtime/simulator/run.ts';
 import { interleaved, median, ratio, seconds, type BenchOptions, type Row } from './measure.ts';
 
 const seeds = 12;

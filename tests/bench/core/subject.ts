@@ -1,6 +1,6 @@
 /** The measured clusters: replicas connected by plain function calls, under constant load. */
-import { clientId, type MemberId } from '#protocols/contract/ids.ts';
-import type { ClientRequest } from '#protocols/contract/client.ts';
+import { clientId, type MemberId } from '#protocols/shared/contract/ids.ts';
+import type { ClientRequest } from '#protocols/shared/contract/client.ts';
 
 export interface Load {
   /** Commands in one event for the leader. */

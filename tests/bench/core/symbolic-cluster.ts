@@ -3,15 +3,15 @@
  * unless a message has no effect. Digests are real. Writes finish at once, and no timer fires. Replicas pass the same
  * objects to each other, but each core computes all hashes itself.
  */
-import type { SignedRequest } from '#protocols/contract/client.ts';
-import { ownerOf, type ReplicaId } from '#protocols/contract/ids.ts';
-import type { Event, KeyAnswer, Replica } from '#protocols/contract/replica.ts';
-import { Service } from '#protocols/contract/service.ts';
-import { profiles } from '#protocols/contract/timing.ts';
-import { answering } from '#lib/host/crypto/asking.ts';
-import { claimsIn, type Claims } from '#lib/host/crypto/claims.ts';
-import { Signing } from '#lib/host/crypto/signing.ts';
-import { SymbolicKeys } from '#lib/simulator/signatures/symbolic.ts';
+import type { SignedRequest } from '#protocols/shared/contract/client.ts';
+import { ownerOf, type ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Event, KeyAnswer, Replica } from '#protocols/shared/contract/replica.ts';
+import { Service } from '#protocols/shared/contract/service.ts';
+import { profiles } from '#protocols/shared/contract/timing.ts';
+import { answering } from '#runtime/host/crypto/asking.ts';
+import { claimsIn, type Claims } from '#runtime/host/crypto/claims.ts';
+import { Signing } from '#runtime/host/crypto/signing.ts';
+import { SymbolicKeys } from '#runtime/simulator/signatures/symbolic.ts';
 import type { Measured } from './protocols.ts';
 import { ClosedLoop, requestOf, type Load, type Subject } from './subject.ts';
 

@@ -1,8 +1,8 @@
 /** The cores of this project that sign nothing. Writes finish at once, and time passes only when nothing else can. */
-import type { Event } from '#protocols/contract/replica.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { Service } from '#protocols/contract/service.ts';
-import { profiles } from '#protocols/contract/timing.ts';
+import type { Event } from '#protocols/shared/contract/replica.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { Service } from '#protocols/shared/contract/service.ts';
+import { profiles } from '#protocols/shared/contract/timing.ts';
 import type { AnyProtocol } from '#protocols/registry.ts';
 import { ClosedLoop, requestOf, type Load, type Subject } from './subject.ts';
 

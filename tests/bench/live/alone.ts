@@ -1,8 +1,8 @@
 /** Measures a long simulated run in the page: a step back, and a branch. */
 import { chromium, type Page } from '@playwright/test';
-import { stepsAt } from '#protocols/checking/schedule.ts';
-import { scriptLink } from '#lib/simulator/scripts/script-link.ts';
-import { alone } from '#lib/ui/alone/scenarios.ts';
+import { stepsAt } from '#protocols/shared/checking/schedule.ts';
+import { scriptLink } from '#runtime/simulator/scripts/script-link.ts';
+import { alone } from '#ui/screens/alone/scenarios.ts';
 import { chromiumLaunch } from '../../setup/chromium.ts';
 import { median, type Row } from './rounds.ts';
 

@@ -1,7 +1,7 @@
 /** Measures the stage of a saved run: a jump to another moment, and scrolling the space–time diagram. */
 import type { Page } from '@playwright/test';
 import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
-import { fileOf, recorded } from '../../replay/saved.ts';
+import { fileOf, recorded } from '../../runtime/replay/saved.ts';
 import { median, type Row } from './rounds.ts';
 import { launch } from './tabs.ts';
 import { mkdtemp, rm } from 'node:fs/promises';

@@ -3,11 +3,11 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium, type BrowserContext, type Page } from '@playwright/test';
-import type { ProfileName } from '#protocols/contract/timing.ts';
+import type { ProfileName } from '#protocols/shared/contract/timing.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
-import type { App } from '#lib/ui/app/app.svelte.ts';
-import type { LoadOptions } from '#lib/tab/client/load.ts';
-import type { LoadReport } from '#lib/tab/worker-messages.ts';
+import type { App } from '#app/shell/app.svelte.ts';
+import type { LoadOptions } from '#runtime/tab/client/load.ts';
+import type { LoadReport } from '#runtime/tab/worker-messages.ts';
 import { chromiumLaunch } from '../../setup/chromium.ts';
 
 declare global {

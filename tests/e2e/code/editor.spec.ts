@@ -1,7 +1,7 @@
 /** A student writes a Raft in the page. One test has two tabs, because only another tab causes a storage event. */
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { codeLink } from '#lib/judge/link.ts';
+import { codeLink } from '#features/own-code/judge/link.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import {
   editorOf,

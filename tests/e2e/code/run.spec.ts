@@ -1,9 +1,9 @@
 /** A student learns from a failing run, from the hints, and from the steps of a stage. */
 import type { Page } from '@playwright/test';
-import { codeLink } from '#lib/judge/link.ts';
-import type { StageNumber } from '#lib/judge/run.ts';
-import { skeletonOf } from '#lib/ui/code/course/skeleton.ts';
-import { wrongFiles } from '../../judge/files/index.ts';
+import { codeLink } from '#features/own-code/judge/link.ts';
+import type { StageNumber } from '#features/own-code/judge/run.ts';
+import { skeletonOf } from '#features/own-code/ui/code/course/skeleton.ts';
+import { wrongFiles } from '../../features/own-code/judge/files/index.ts';
 import { present } from '../../setup/present.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { outcomeOf, setText } from '../helpers/code.ts';

@@ -1,6 +1,6 @@
 /** A real room in one tab: Ana, and bots in the other seats. */
 import type { Page } from '@playwright/test';
-import type { ReplicaAction } from '#lib/controls/actions.ts';
+import type { ReplicaAction } from '#runtime/controls/actions.ts';
 import { expect } from './expect.ts';
 import {
   chooseProtocol,

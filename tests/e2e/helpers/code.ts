@@ -1,7 +1,7 @@
 /** The page *Write code*. */
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
-import { changed, readFile } from '../../judge/files/change.ts';
+import { changed, readFile } from '../../features/own-code/judge/files/change.ts';
 import { lever, press } from './room.ts';
 
 /** It passes the stages 1 and 2. */

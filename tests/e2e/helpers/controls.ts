@@ -1,6 +1,6 @@
 /** The controls of a replica and the tools of the bar, in a room and alone. */
 import type { Locator, Page } from '@playwright/test';
-import { trueClock, type ClockRate } from '#protocols/contract/device-clock.ts';
+import { trueClock, type ClockRate } from '#protocols/shared/contract/device-clock.ts';
 import { expect } from './expect.ts';
 import { myLinks, press, type Tab } from './room.ts';
 

@@ -4,8 +4,8 @@ import { spawnSync } from 'node:child_process';
 import type { Page } from '@playwright/test';
 import { control } from './controls.ts';
 import { expect } from './expect.ts';
-import type { TranscriptLine } from '#protocols/kit/evidence/transcript.ts';
-import type { ForensicsView } from '#lib/ui/lies/forensics.ts';
+import type { TranscriptLine } from '#protocols/shared/kit/evidence/transcript.ts';
+import type { ForensicsView } from '#ui/cluster/lies/forensics.ts';
 import { press, type Tab } from './room.ts';
 import { drawMs, view } from './screen.ts';
 

@@ -1,6 +1,6 @@
 /** Rooms with a hall, through the screen. */
 import type { Page } from '@playwright/test';
-import type { ScriptedPlace } from '../../hall/scripted-line.ts';
+import type { ScriptedPlace } from '../../runtime/hall/scripted-line.ts';
 import { expect } from './expect.ts';
 import { giveName, press, startRoom } from './room.ts';
 import { builtVersion } from './upgrade.ts';

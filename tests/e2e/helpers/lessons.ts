@@ -1,6 +1,6 @@
 /** Plays lessons through the screen. */
 import type { Page } from '@playwright/test';
-import type { Lesson } from '#lib/lessons/lesson.ts';
+import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import { expect } from './expect.ts';
 
 /** Nothing of the cluster is in the page, and no key opens it. */

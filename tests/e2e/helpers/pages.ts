@@ -1,4 +1,4 @@
-/** Every page of the site. `tests/ui/site/routes.test.ts` compares this list with the folder of routes. */
+/** Every page of the site. `tests/ui/base/site/routes.test.ts` compares this list with the folder of routes. */
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
 
 export interface SitePage {

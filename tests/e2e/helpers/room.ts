@@ -1,6 +1,6 @@
 /** Rooms of real tabs, opened and used through the screen. */
 import type { BrowserContext, Locator, Page } from '@playwright/test';
-import { timingOf, type PaceChoice } from '#protocols/contract/timing.ts';
+import { timingOf, type PaceChoice } from '#protocols/shared/contract/timing.ts';
 import { familyOf, type RoomProtocolName } from '#protocols/registry.ts';
 import { expect } from './expect.ts';
 import { patienceMs } from './patience.ts';

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { expect } from './expect.ts';
-import { replay, type Replayed } from '#lib/replay/replay.ts';
+import { replay, type Replayed } from '#runtime/replay/replay.ts';
 import { loadAnew } from './links.ts';
 import { lever, press } from './room.ts';
 

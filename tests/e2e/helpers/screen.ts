@@ -2,10 +2,10 @@
 import type { Locator, Page } from '@playwright/test';
 import { expect } from './expect.ts';
 import { patienceMs } from './patience.ts';
-import { batchText } from '#lib/ui/model/batch-text.ts';
-import type { App } from '#lib/ui/app/app.svelte.ts';
-import type { RoomView } from '#lib/ui/room/view.ts';
-import type { SeatView } from '#lib/ui/model/seat.ts';
+import { batchText } from '#ui/cluster/model/batch-text.ts';
+import type { App } from '#app/shell/app.svelte.ts';
+import type { RoomView } from '#ui/screens/room/view.ts';
+import type { SeatView } from '#ui/cluster/model/seat.ts';
 
 declare global {
   var synod: App;

@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
-import type { Script } from '#protocols/checking/schedule.ts';
-import { textOf } from '#lib/room/recording/text.ts';
-import { codeOf, endless, script, start, wide, withPast } from '../../budget/scripts.ts';
+import type { Script } from '#protocols/shared/checking/schedule.ts';
+import { textOf } from '#runtime/room/recording/text.ts';
+import { codeOf, endless, script, start, wide, withPast } from '../../runtime/budget/scripts.ts';
 import { present } from '../../setup/present.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { startWithBots } from '../helpers/bots.ts';

@@ -1,14 +1,14 @@
 /** An own agenda: made in the page, passed on, played as homework, and shown on a wall. */
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { oneList } from '#lib/lessons/content/basics/one-list.ts';
-import { threeOfFive } from '#lib/lessons/content/crashes/three-of-five.ts';
-import { twoAreLeft } from '#lib/lessons/content/crashes/two-are-left.ts';
+import { oneList } from '#features/workshop/lessons/content/basics/one-list.ts';
+import { threeOfFive } from '#features/workshop/lessons/content/crashes/three-of-five.ts';
+import { twoAreLeft } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
 import { agendaItems, makeAgenda, startAgenda, startRoomWithAgenda } from '../helpers/agenda.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { jumpToResult } from '../helpers/lessons.ts';
-import { answerOf, questionOf } from '../../lessons/words.ts';
+import { answerOf, questionOf } from '../../features/workshop/lessons/words.ts';
 import { lever, press } from '../helpers/room.ts';
 import { expectReadableWall } from '../helpers/wall.ts';
 

@@ -1,10 +1,10 @@
 /** The real case of an incident, on a phone and on paper. */
-import { theDiskThatLied } from '#lib/lessons/content/incidents/the-disk-that-lied.ts';
+import { theDiskThatLied } from '#features/workshop/lessons/content/incidents/the-disk-that-lied.ts';
 import { present } from '../../setup/present.ts';
 import { makeAgenda } from '../helpers/agenda.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { answerOf } from '../../lessons/words.ts';
+import { answerOf } from '../../features/workshop/lessons/words.ts';
 import { at, lever, press } from '../helpers/room.ts';
 
 const { text, model, sources } = present(theDiskThatLied.realCase);

@@ -1,9 +1,9 @@
 /** The page Learn, and the pages of the protocols. */
-import { oneList } from '#lib/lessons/content/basics/one-list.ts';
-import { whoTakesOver } from '#lib/lessons/content/crashes/who-takes-over.ts';
+import { oneList } from '#features/workshop/lessons/content/basics/one-list.ts';
+import { whoTakesOver } from '#features/workshop/lessons/content/crashes/who-takes-over.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { expectStep, jumpToResult } from '../helpers/lessons.ts';
-import { actLabel, answerOf } from '../../lessons/words.ts';
+import { actLabel, answerOf } from '../../features/workshop/lessons/words.ts';
 import { lever, press } from '../helpers/room.ts';
 
 test('a visitor comes back to where they stopped, and a lesson ends with the next', async ({

@@ -5,13 +5,13 @@
 import { readFile } from 'node:fs/promises';
 import { pathToFileURL } from 'node:url';
 import type { Download, Locator, Page } from '@playwright/test';
-import { twoAreLeft } from '#lib/lessons/content/crashes/two-are-left.ts';
-import { whoTakesOver } from '#lib/lessons/content/crashes/who-takes-over.ts';
+import { twoAreLeft } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
+import { whoTakesOver } from '#features/workshop/lessons/content/crashes/who-takes-over.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { byKeyboard } from '../helpers/keyboard.ts';
 import { expectHidden, jumpToResult } from '../helpers/lessons.ts';
-import { actLabel, answerOf, questionOf } from '../../lessons/words.ts';
+import { actLabel, answerOf, questionOf } from '../../features/workshop/lessons/words.ts';
 import { at, lever, openLobby, press, type Tab } from '../helpers/room.ts';
 import { expectStanding } from '../helpers/screen.ts';
 import { expectReadableWall } from '../helpers/wall.ts';

@@ -3,7 +3,7 @@
  * stories in lesson-lead.test.ts have the behaviour.
  */
 import type { Page } from '@playwright/test';
-import { twoAreLeft } from '#lib/lessons/content/crashes/two-are-left.ts';
+import { twoAreLeft } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
 import { makeAgenda, startRoomWithAgenda } from '../helpers/agenda.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';

@@ -1,16 +1,16 @@
 /** The pictures of lessons in a room, in one tab. Bots play the other roles. */
 import type { Page } from '@playwright/test';
-import { bothSides } from '#lib/lessons/content/basics/both-sides.ts';
-import { findTheLiar } from '#lib/lessons/content/byzantine/find-the-liar.ts';
-import { theDiskThatLied } from '#lib/lessons/content/incidents/the-disk-that-lied.ts';
-import { theStorm } from '#lib/lessons/content/incidents/the-storm.ts';
-import { whoHasThePrinter } from '#lib/lessons/content/practice/who-has-the-printer.ts';
-import { whoIsHere } from '#lib/lessons/content/practice/who-is-here.ts';
-import type { Lesson } from '#lib/lessons/lesson.ts';
+import { bothSides } from '#features/workshop/lessons/content/basics/both-sides.ts';
+import { findTheLiar } from '#features/workshop/lessons/content/byzantine/find-the-liar.ts';
+import { theDiskThatLied } from '#features/workshop/lessons/content/incidents/the-disk-that-lied.ts';
+import { theStorm } from '#features/workshop/lessons/content/incidents/the-storm.ts';
+import { whoHasThePrinter } from '#features/workshop/lessons/content/practice/who-has-the-printer.ts';
+import { whoIsHere } from '#features/workshop/lessons/content/practice/who-is-here.ts';
+import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import { present } from '../../setup/present.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { expectHidden } from '../helpers/lessons.ts';
-import { actLabel } from '../../lessons/words.ts';
+import { actLabel } from '../../features/workshop/lessons/words.ts';
 import { lever, press, startRoom } from '../helpers/room.ts';
 import { expectReadableWall } from '../helpers/wall.ts';
 

@@ -1,7 +1,7 @@
 /** A lie that a person types: in a room of one tab with bots, in its saved run, and in a challenge of the page. */
 import type { Page } from '@playwright/test';
-import { lieLink } from '#lib/ui/own-lie/link.ts';
-import { forkingPbft, lieOf, slowingHotStuff } from '../../lie/solutions.ts';
+import { lieLink } from '#features/own-code/ui/own-lie/link.ts';
+import { forkingPbft, lieOf, slowingHotStuff } from '../../runtime/lie/solutions.ts';
 import { present } from '../../setup/present.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { startWithBots } from '../helpers/bots.ts';

@@ -1,7 +1,7 @@
 /** Each protocol's own pictures are drawn in a real page, with a simulated cluster. A new picture needs a line here. */
 import type { Locator, Page } from '@playwright/test';
 import { protocolNames, type ProtocolName } from '#protocols/registry.ts';
-import { screenOf } from '#lib/ui/protocols/registry.ts';
+import { screenOf } from '#ui/cluster/protocols/registry.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { startWithBots } from '../helpers/bots.ts';
 import { expect, test } from '../helpers/fixtures.ts';

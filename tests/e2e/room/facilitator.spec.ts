@@ -1,7 +1,7 @@
 /** The facilitator's buttons for epochs and time, in one tab with bots. */
 import type { Page } from '@playwright/test';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
-import { replayWords } from '#lib/replay/words.ts';
+import { replayWords } from '#runtime/replay/words.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { control, expectControlsInSight, myReplica, order } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';

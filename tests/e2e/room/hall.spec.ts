@@ -3,11 +3,11 @@
  * no worker. The rules are in room-simulation/stories/hall.test.ts.
  */
 import type { Page } from '@playwright/test';
-import { twoAreLeft } from '#lib/lessons/content/crashes/two-are-left.ts';
+import { twoAreLeft } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { enterHall, startHall } from '../helpers/hall.ts';
-import { answerOf } from '../../lessons/words.ts';
+import { answerOf } from '../../features/workshop/lessons/words.ts';
 import { expectEpoch, lever, press } from '../helpers/room.ts';
 
 const phone = { width: 360, height: 720 };

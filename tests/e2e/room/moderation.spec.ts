@@ -4,12 +4,12 @@
  */
 import type { Locator, Page } from '@playwright/test';
 import { signalPath } from '#signaling/rules/messages.ts';
-import { twoAreLeft } from '#lib/lessons/content/crashes/two-are-left.ts';
+import { twoAreLeft } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
 import { identity } from '../../signaling/identity.ts';
 import { Tab as Socket } from '../../signaling/live.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { questionOf } from '../../lessons/words.ts';
+import { questionOf } from '../../features/workshop/lessons/words.ts';
 import {
   expectDone,
   expectLinked,

@@ -3,7 +3,7 @@
  * translated tab with an English one beside it.
  */
 import type { Page } from '@playwright/test';
-import { twoAreLeft } from '#lib/lessons/content/crashes/two-are-left.ts';
+import { twoAreLeft } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
 import { present } from '../../setup/present.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { follow } from '../helpers/links.ts';

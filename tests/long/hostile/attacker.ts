@@ -1,16 +1,16 @@
 /** One hostile guest. It runs in a real tab, and sends drawn messages over that tab's links. */
-import type { MemberId } from '#protocols/contract/ids.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isBuiltIn } from '#protocols/registry.ts';
-import type { Section } from '#lib/mesh/transport.ts';
-import { refusalMs } from '#lib/room/guard/budgets.ts';
-import { isRelayable } from '#lib/room/guard/guard.ts';
-import { typed } from '#lib/room/guard/sections.ts';
-import { costMsOf, table, type ContentType } from '#lib/room/guard/table.ts';
-import { writeRelayed, type RelayedKind } from '#lib/room/relays/relayed-message.ts';
-import { createSigner, identityOf } from '#lib/room/seats/identity.ts';
-import type { RoomSession } from '#lib/room/session.ts';
-import { domainOf } from '#lib/tab/epoch-keys.ts';
-import { browserThread } from '#lib/platform/browser-thread.ts';
+import type { Section } from '#runtime/mesh/transport.ts';
+import { refusalMs } from '#runtime/room/guard/budgets.ts';
+import { isRelayable } from '#runtime/room/guard/guard.ts';
+import { typed } from '#runtime/room/guard/sections.ts';
+import { costMsOf, table, type ContentType } from '#runtime/room/guard/table.ts';
+import { writeRelayed, type RelayedKind } from '#runtime/room/relays/relayed-message.ts';
+import { createSigner, identityOf } from '#runtime/room/seats/identity.ts';
+import type { RoomSession } from '#runtime/room/session.ts';
+import { domainOf } from '#runtime/tab/epoch-keys.ts';
+import { browserThread } from '#runtime/platform/browser-thread.ts';
 import { Random } from '../random.ts';
 import { HostileMessages, type Drawn } from './messages.ts';
 import { fingerprintOf, onTaken } from './witness.ts';

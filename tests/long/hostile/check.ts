@@ -5,7 +5,7 @@
  */
 import { fileURLToPath } from 'node:url';
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
-import { schemasOf, table, type ContentType } from '#lib/room/guard/table.ts';
+import { schemasOf, table, type ContentType } from '#runtime/room/guard/table.ts';
 import { pageScript } from '../../setup/page-script.ts';
 import { LongBrowser } from '../browser.ts';
 import { besideFlood } from '../flood.ts';

@@ -5,7 +5,7 @@
  */
 import fc from 'fast-check';
 import * as v from 'valibot';
-import { limits } from '#protocols/contract/limits.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Random } from '../random.ts';
 
 /** The fields of valibot's schemas and actions that this file reads. */

@@ -2,15 +2,15 @@
  * The hall of the attacked room: an honest guest, a hostile one and a removed one, as scripts at the real server. The
  * hostile ones send every row of the hall's table.
  */
-import type { MemberId } from '#protocols/contract/ids.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { wholeHall } from '#signaling/rules/messages.ts';
-import { HallGuest } from '#lib/hall/guest.ts';
-import { guestRows, refusalRate } from '#lib/hall/table.ts';
-import { writeLimits } from '#lib/hall/writes.ts';
-import { PlainClock } from '#lib/tab/clock.ts';
-import { browserThread } from '#lib/platform/browser-thread.ts';
-import { HallAttacker, hallMark, hallRowNames, type HallRow } from '../../hall/attacker.ts';
-import { scriptedLine, type ScriptedLine } from '../../hall/scripted-line.ts';
+import { HallGuest } from '#runtime/hall/guest.ts';
+import { guestRows, refusalRate } from '#runtime/hall/table.ts';
+import { writeLimits } from '#runtime/hall/writes.ts';
+import { PlainClock } from '#runtime/tab/clock.ts';
+import { browserThread } from '#runtime/platform/browser-thread.ts';
+import { HallAttacker, hallMark, hallRowNames, type HallRow } from '../../runtime/hall/attacker.ts';
+import { scriptedLine, type ScriptedLine } from '../../runtime/hall/scripted-line.ts';
 import type { Random } from '../random.ts';
 import type { Report } from '../report.ts';
 import { sleep, until } from '../tab.ts';

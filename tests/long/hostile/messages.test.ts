@@ -1,11 +1,11 @@
 /** The generator of `npm run long -- hostile` covers the table, also when the table gets a new row. */
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { limits } from '#protocols/contract/limits.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
-import { typed } from '#lib/room/guard/sections.ts';
-import { schemasOf, table } from '#lib/room/guard/table.ts';
-import { identityOf } from '#lib/room/seats/identity.ts';
+import { typed } from '#runtime/room/guard/sections.ts';
+import { schemasOf, table } from '#runtime/room/guard/table.ts';
+import { identityOf } from '#runtime/room/seats/identity.ts';
 import { Random } from '../random.ts';
 import { HostileMessages } from './messages.ts';
 import { nonEmpty } from '../../setup/present.ts';

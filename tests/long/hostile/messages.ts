@@ -2,24 +2,24 @@
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
-import type { ClientRequest } from '#protocols/contract/client.ts';
-import { clientId, ownerOf } from '#protocols/contract/ids.ts';
+import type { ClientRequest } from '#protocols/shared/contract/client.ts';
+import { clientId, ownerOf } from '#protocols/shared/contract/ids.ts';
 import {
   isSigned,
   isSignedRequest,
   requestText,
   signedText,
   type SigningDomain,
-} from '#protocols/kit/signatures/signed.ts';
+} from '#protocols/shared/kit/signatures/signed.ts';
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
-import { Envelopes } from '#lib/host/envelopes.ts';
-import type { Envelope } from '#lib/host/environment.ts';
-import { packMessages } from '#lib/host/packing.ts';
-import { bytesOfJson, decodeJson } from '#lib/host/wire.ts';
-import type { Section } from '#lib/mesh/transport.ts';
-import { sectionOfBody, type Typed } from '#lib/room/guard/sections.ts';
-import { schemasOf, table, traceRows, type ContentType } from '#lib/room/guard/table.ts';
-import type { Identity } from '#lib/room/seats/identity.ts';
+import { Envelopes } from '#runtime/host/envelopes.ts';
+import type { Envelope } from '#runtime/host/environment.ts';
+import { packMessages } from '#runtime/host/packing.ts';
+import { bytesOfJson, decodeJson } from '#runtime/host/wire.ts';
+import type { Section } from '#runtime/mesh/transport.ts';
+import { sectionOfBody, type Typed } from '#runtime/room/guard/sections.ts';
+import { schemasOf, table, traceRows, type ContentType } from '#runtime/room/guard/table.ts';
+import type { Identity } from '#runtime/room/seats/identity.ts';
 import type { Random } from '../random.ts';
 import { Drawer } from './draw.ts';
 

@@ -1,5 +1,5 @@
 /** Looks at the honest tabs again and again during an attack, and says at the end what went wrong. */
-import { isSame } from '#protocols/kit/same.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import { spread, type Report } from '../report.ts';
 import { inHostilePage, markOf, timePress, type HostileRoom, type Member } from './room.ts';

@@ -1,7 +1,7 @@
 /** A room with four honest tabs and three hostile ones. The hostile tabs have a browser of their own. */
 import type { Page } from '@playwright/test';
-import type { MemberId } from '#protocols/contract/ids.ts';
-import type { ProfileName } from '#protocols/contract/timing.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { ProfileName } from '#protocols/shared/contract/timing.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
 import type { LongBrowser } from '../browser.ts';
 import type { Random } from '../random.ts';

@@ -1,12 +1,12 @@
 /** What an honest tab takes from the attackers, and what its screen shows. Runs in the page. */
-import { ownerOf, type MemberId } from '#protocols/contract/ids.ts';
-import { decodeReplies } from '#lib/host/wire.ts';
-import { batchText } from '#lib/ui/model/batch-text.ts';
-import type { Pass } from '#lib/room/guard/guard.ts';
-import type { Typed } from '#lib/room/guard/sections.ts';
-import type { RoomSession } from '#lib/room/session.ts';
-import { committedIn } from '#lib/ui/model/backed.ts';
-import type { RoomScreen } from '#lib/ui/room/room-screen.svelte.ts';
+import { ownerOf, type MemberId } from '#protocols/shared/contract/ids.ts';
+import { decodeReplies } from '#runtime/host/wire.ts';
+import { batchText } from '#ui/cluster/model/batch-text.ts';
+import type { Pass } from '#runtime/room/guard/guard.ts';
+import type { Typed } from '#runtime/room/guard/sections.ts';
+import type { RoomSession } from '#runtime/room/session.ts';
+import { committedIn } from '#ui/cluster/model/backed.ts';
+import type { RoomScreen } from '#app/room/room-screen.svelte.ts';
 
 /** Calls `taken` with each message that the table lets through to its handler. */
 export function onTaken(session: RoomSession, taken: (from: MemberId, message: Typed) => void) {

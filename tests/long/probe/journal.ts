@@ -1,6 +1,6 @@
 /** Reads the new records of the replica's journal from the disk at each call, with its own connection. */
-import type { Write } from '#protocols/contract/replica.ts';
-import type { LogEntry } from '#protocols/log/log.ts';
+import type { Write } from '#protocols/shared/contract/replica.ts';
+import type { LogEntry } from '#protocols/shared/log/log.ts';
 import type { ProbedPage, Promised, Row, Vote } from './types.ts';
 
 /** Runs in the page. */

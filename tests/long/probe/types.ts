@@ -2,8 +2,8 @@
  * The data that the probe in a page collects, and its interface for checks. The probe only observes the session's news,
  * the disk, and the messages that the replica's worker gives to the page. It never changes or delays them.
  */
-import type { App } from '#lib/ui/app/app.svelte.ts';
-import type { MachineState } from '#lib/tab/replica/replica-machine.ts';
+import type { App } from '#app/shell/app.svelte.ts';
+import type { MachineState } from '#runtime/tab/replica/replica-machine.ts';
 
 /** One log entry on the disk. `client` is `null` for a no-op. */
 export interface Row {

@@ -1,8 +1,8 @@
 /** Collects from the session's news what this tab's replica did, and which leaders the others' traces show. */
-import type { ReplicaSummary } from '#protocols/contract/summary.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 import type { RaftNote } from '#protocols/raft/events.ts';
-import type { TraceBatch } from '#lib/host/trace-wire.ts';
-import type { RoomSession, SessionNews } from '#lib/room/session.ts';
+import type { TraceBatch } from '#runtime/host/trace-wire.ts';
+import type { RoomSession, SessionNews } from '#runtime/room/session.ts';
 import type { ProbedPage, ClockSample, Status } from './types.ts';
 
 /** Runs in the page. */

@@ -2,8 +2,8 @@
  * Observes the messages that the replica's worker gives to the page. Unlike traces, these are complete. A vote or an
  * append counts from here on, even if its link does not deliver it.
  */
-import type { FromReplica } from '#lib/tab/worker-messages.ts';
-import { Envelopes } from '#lib/host/envelopes.ts';
+import type { FromReplica } from '#runtime/tab/worker-messages.ts';
+import { Envelopes } from '#runtime/host/envelopes.ts';
 import type { RaftMessage } from '#protocols/raft/messages.ts';
 import { raft } from '#protocols/raft/protocol.ts';
 import type { Gathered, ProbedPage } from './types.ts';

@@ -2,12 +2,12 @@
 import type { BenOrNote } from '#protocols/benor/events.ts';
 import type { BenOrMessage, BenOrStatement, Vote } from '#protocols/benor/messages.ts';
 import { benOr } from '#protocols/benor/protocol.ts';
-import type { Bit } from '#protocols/contract/instances.ts';
-import type { Effect, Event, Json } from '#protocols/contract/replica.ts';
-import { Service } from '#protocols/contract/service.ts';
-import { profiles } from '#protocols/contract/timing.ts';
-import { toBeSigned } from '#protocols/kit/signatures/signed.ts';
-import { applyWrites } from '#lib/host/storage.ts';
+import type { Bit } from '#protocols/shared/contract/instances.ts';
+import type { Effect, Event, Json } from '#protocols/shared/contract/replica.ts';
+import { Service } from '#protocols/shared/contract/service.ts';
+import { profiles } from '#protocols/shared/contract/timing.ts';
+import { toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
+import { applyWrites } from '#runtime/host/storage.ts';
 import { r, roster } from '../fixtures/ids.ts';
 import { signIn } from '../pbft/statements.ts';
 

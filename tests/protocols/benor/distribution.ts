@@ -3,8 +3,8 @@ import { lastPhaseChances } from '#protocols/benor/chances.ts';
 import { createReplica } from '#protocols/benor/replica.ts';
 import { honest } from '#protocols/benor/rules.ts';
 import { Lockstep, splitter, type Order } from '#protocols/benor/testing/lockstep.ts';
-import type { Bit } from '#protocols/contract/instances.ts';
-import { Random } from '#lib/simulator/random.ts';
+import type { Bit } from '#protocols/shared/contract/instances.ts';
+import { Random } from '#runtime/simulator/random.ts';
 
 export interface Case {
   readonly n: number;

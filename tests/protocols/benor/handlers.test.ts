@@ -10,8 +10,8 @@ import {
   thresholdsOf,
 } from '#protocols/benor/rules.ts';
 import { resultsMax } from '#protocols/benor/state.ts';
-import type { Bit } from '#protocols/contract/instances.ts';
-import { limits } from '#protocols/contract/limits.ts';
+import type { Bit } from '#protocols/shared/contract/instances.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
 import { r } from '../fixtures/ids.ts';
 import { Bench, notesIn, said, sentIn, timersIn, type Effects } from './bench.ts';
 

@@ -1,8 +1,8 @@
 /** "With probability 1", tested: the phases of real replicas against calculated ones. */
 import { expect, test } from 'vitest';
 import { pastMean, splitterMean, splitterSurvives } from '#protocols/benor/chances.ts';
-import { variantNamed } from '#protocols/checking/harness.ts';
-import { phasesExpected } from '#lib/lessons/content/randomized/toss-for-it.ts';
+import { variantNamed } from '#protocols/shared/checking/harness.ts';
+import { phasesExpected } from '#features/workshop/lessons/content/randomized/toss-for-it.ts';
 import { harnessOf } from '../fixtures/harnesses.ts';
 import { cases, chiSquare, exact, meanOf, played, type Case } from './distribution.ts';
 import { size } from '../../setup/size.ts';

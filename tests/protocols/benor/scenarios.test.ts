@@ -13,20 +13,20 @@ import {
   split,
   type Move,
 } from '#protocols/benor/testing/schedules.ts';
-import { variantNamed } from '#protocols/checking/harness.ts';
-import type { ScriptAction, Script } from '#protocols/checking/schedule.ts';
-import type { Bit } from '#protocols/contract/instances.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import { Service } from '#protocols/contract/service.ts';
-import { profiles } from '#protocols/contract/timing.ts';
-import { toBeSigned } from '#protocols/kit/signatures/signed.ts';
-import { MessageTally } from '#lib/host/tally.ts';
-import type { TraceEvent } from '#lib/host/trace.ts';
-import { playbackOf } from '#lib/simulator/scripts/playback.ts';
-import { runSeed } from '#lib/simulator/run.ts';
+import { variantNamed } from '#protocols/shared/checking/harness.ts';
+import type { ScriptAction, Script } from '#protocols/shared/checking/schedule.ts';
+import type { Bit } from '#protocols/shared/contract/instances.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { Service } from '#protocols/shared/contract/service.ts';
+import { profiles } from '#protocols/shared/contract/timing.ts';
+import { toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
+import { MessageTally } from '#runtime/host/tally.ts';
+import type { TraceEvent } from '#runtime/host/trace.ts';
+import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
+import { runSeed } from '#runtime/simulator/run.ts';
 import { harnessOf } from '../fixtures/harnesses.ts';
 import { r, roster } from '../fixtures/ids.ts';
-import { safeRuns, seedsUpTo } from '../../simulator/runs.ts';
+import { safeRuns, seedsUpTo } from '../../runtime/simulator/runs.ts';
 import { size } from '../../setup/size.ts';
 
 const harness = harnessOf('benor');

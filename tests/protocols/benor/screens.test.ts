@@ -13,9 +13,9 @@ import type { BenOrMessage, BenOrStatement } from '#protocols/benor/messages.ts'
 import { benOr } from '#protocols/benor/protocol.ts';
 import { thresholdsOf } from '#protocols/benor/rules.ts';
 import { counts } from '#protocols/benor/summary.ts';
-import { summarySchema } from '#protocols/contract/summary.ts';
-import { votersMinOf } from '#protocols/contract/switches.ts';
-import type { VerificationContext } from '#protocols/kit/evidence/evidence.ts';
+import { summarySchema } from '#protocols/shared/contract/summary.ts';
+import { votersMinOf } from '#protocols/shared/contract/switches.ts';
+import type { VerificationContext } from '#protocols/shared/kit/evidence/evidence.ts';
 import { r } from '../fixtures/ids.ts';
 import { Bench, said, signed } from './bench.ts';
 

@@ -4,8 +4,8 @@ import { runCommand } from '#cli/command.ts';
 import { createReplica } from '#protocols/commoncoin/replica.ts';
 import { instances, withoutConf } from '#protocols/commoncoin/setting.ts';
 import { Attack, coinSeries, lassoOf } from '#protocols/commoncoin/testing/attack.ts';
-import type { Bit } from '#protocols/contract/instances.ts';
-import { Random } from '#lib/simulator/random.ts';
+import type { Bit } from '#protocols/shared/contract/instances.ts';
+import { Random } from '#runtime/simulator/random.ts';
 
 const usage = `Usage: npm run attack
 

@@ -1,4 +1,4 @@
-/** The guards around the agreements, on one replica. Those of one agreement are in `../kit/agreement.test.ts`. */
+/** The guards around the agreements, on one replica. Those of one agreement are in `../shared/kit/agreement.test.ts`. */
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import type { CoinNote } from '#protocols/commoncoin/events.ts';
@@ -14,11 +14,11 @@ import {
   summarize,
   summarizeMessage,
 } from '#protocols/commoncoin/summary.ts';
-import type { Bit } from '#protocols/contract/instances.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import type { Json, OperatorRequest } from '#protocols/contract/replica.ts';
-import { agreementKey } from '#protocols/kit/agreement/agreement.ts';
-import { type AgreementStatement, messageOf } from '#protocols/kit/agreement/messages.ts';
+import type { Bit } from '#protocols/shared/contract/instances.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Json, OperatorRequest } from '#protocols/shared/contract/replica.ts';
+import { agreementKey } from '#protocols/shared/kit/agreement/agreement.ts';
+import { type AgreementStatement, messageOf } from '#protocols/shared/kit/agreement/messages.ts';
 import { r } from '../fixtures/ids.ts';
 import { type Placed, ReplicaBench } from '../fixtures/replica-bench.ts';
 import { signIn } from '../pbft/statements.ts';

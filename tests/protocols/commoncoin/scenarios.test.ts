@@ -6,10 +6,10 @@ import { timers } from '#protocols/commoncoin/state.ts';
 import { Attack, coinSeries, lassoOf } from '#protocols/commoncoin/testing/attack.ts';
 import { Cluster, type Options, type Packet } from '#protocols/commoncoin/testing/cluster.ts';
 import { onlyAnaHasTea } from '#protocols/commoncoin/testing/schedules.ts';
-import type { Bit } from '#protocols/contract/instances.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import { messageOf, type AgreementStatement } from '#protocols/kit/agreement/messages.ts';
-import { Random } from '#lib/simulator/random.ts';
+import type { Bit } from '#protocols/shared/contract/instances.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { messageOf, type AgreementStatement } from '#protocols/shared/kit/agreement/messages.ts';
+import { Random } from '#runtime/simulator/random.ts';
 import { r } from '../fixtures/ids.ts';
 
 const made: Cluster[] = [];

@@ -6,13 +6,13 @@ import {
   type ScriptAction,
   type Script,
   type ScriptWorld,
-} from '#protocols/checking/schedule.ts';
+} from '#protocols/shared/checking/schedule.ts';
 import type { CoinNote } from '#protocols/commoncoin/events.ts';
 import type { CoinMessage } from '#protocols/commoncoin/messages.ts';
 import { counts } from '#protocols/commoncoin/summary.ts';
-import type { Bit } from '#protocols/contract/instances.ts';
-import type { TraceEvent } from '#lib/host/trace.ts';
-import { runScript } from '#lib/simulator/run.ts';
+import type { Bit } from '#protocols/shared/contract/instances.ts';
+import type { TraceEvent } from '#runtime/host/trace.ts';
+import { runScript } from '#runtime/simulator/run.ts';
 import { harnessOf } from '../fixtures/harnesses.ts';
 import { present } from '../../setup/present.ts';
 import { size } from '../../setup/size.ts';

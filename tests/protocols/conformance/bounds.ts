@@ -1,8 +1,8 @@
 /** K7, K11: the limits of a message, and what a replica keeps for a member that floods it with well-formed messages. */
 import * as v from 'valibot';
-import { limits } from '#protocols/contract/limits.ts';
-import type { Json } from '#protocols/contract/replica.ts';
-import { applyWrites } from '#lib/host/storage.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Json } from '#protocols/shared/contract/replica.ts';
+import { applyWrites } from '#runtime/host/storage.ts';
 import { usualLives, type Check, type Life } from './cluster.ts';
 import { hasCommands, inputsOf, nameOf, Replay, withEachNumber, type Received } from './replay.ts';
 

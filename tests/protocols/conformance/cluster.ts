@@ -1,13 +1,17 @@
 /** A simulated cluster of any protocol, which records every step of every replica. */
-import type { AnyHarness } from '#protocols/checking/harness.ts';
-import { quietWorld, type ScriptAction, type ScriptWorld } from '#protocols/checking/schedule.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { Effect, Event, Replica, Ticks } from '#protocols/contract/replica.ts';
-import { votersMinOf } from '#protocols/contract/switches.ts';
-import { recordOf } from '#lib/simulator/checks/forensics.ts';
-import type { Transit } from '#lib/simulator/packets.ts';
-import { Playback, sourceOf } from '#lib/simulator/scripts/playback.ts';
-import type { Simulation } from '#lib/simulator/simulation.ts';
+import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
+import {
+  quietWorld,
+  type ScriptAction,
+  type ScriptWorld,
+} from '#protocols/shared/checking/schedule.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Effect, Event, Replica, Ticks } from '#protocols/shared/contract/replica.ts';
+import { votersMinOf } from '#protocols/shared/contract/switches.ts';
+import { recordOf } from '#runtime/simulator/checks/forensics.ts';
+import type { Transit } from '#runtime/simulator/packets.ts';
+import { Playback, sourceOf } from '#runtime/simulator/scripts/playback.ts';
+import type { Simulation } from '#runtime/simulator/simulation.ts';
 import { injectInto, must } from '../fixtures/driving.ts';
 import { put } from '../fixtures/ids.ts';
 

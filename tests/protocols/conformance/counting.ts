@@ -3,11 +3,11 @@
  * must not count. The replica must then do nothing that it would not also do without them.
  */
 import * as v from 'valibot';
-import { typesIn } from '#protocols/checking/harness.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { SigningDomain } from '#protocols/kit/signatures/signed.ts';
-import { claimsIn } from '#lib/host/crypto/claims.ts';
-import { SymbolicKeys } from '#lib/simulator/signatures/symbolic.ts';
+import { typesIn } from '#protocols/shared/checking/harness.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { SigningDomain } from '#protocols/shared/kit/signatures/signed.ts';
+import { claimsIn } from '#runtime/host/crypto/claims.ts';
+import { SymbolicKeys } from '#runtime/simulator/signatures/symbolic.ts';
 import { r } from '../fixtures/ids.ts';
 import {
   Cluster,

@@ -1,10 +1,10 @@
 /** K2, K4, K5, K6: what must be on the disk before a replica speaks, counts or commits. */
-import { hasLog } from '#protocols/contract/protocol.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { Json } from '#protocols/contract/replica.ts';
-import { votersMinOf } from '#protocols/contract/switches.ts';
-import { canonical } from '#protocols/kit/encoding/canonical.ts';
-import { applyWrites } from '#lib/host/storage.ts';
+import { hasLog } from '#protocols/shared/contract/protocol.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Json } from '#protocols/shared/contract/replica.ts';
+import { votersMinOf } from '#protocols/shared/contract/switches.ts';
+import { canonical } from '#protocols/shared/kit/encoding/canonical.ts';
+import { applyWrites } from '#runtime/host/storage.ts';
 import {
   Cluster,
   recorded,

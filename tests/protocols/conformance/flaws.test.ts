@@ -1,8 +1,8 @@
 /** Each check of the conformance suite can fail: it finds a flaw that is planted around, or in, an honest protocol. */
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
-import { variantNamed } from '#protocols/checking/harness.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
+import { variantNamed } from '#protocols/shared/checking/harness.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
 import { Violated } from '../fixtures/driving.ts';
 import { harnessOf } from '../fixtures/harnesses.ts';

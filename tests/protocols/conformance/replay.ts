@@ -1,8 +1,8 @@
 /** Plays a recorded life again on a new core, with changed events. */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { Service } from '#protocols/contract/service.ts';
-import { isSigned, type Signed } from '#protocols/kit/signatures/signed.ts';
-import { claimsIn } from '#lib/host/crypto/claims.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { Service } from '#protocols/shared/contract/service.ts';
+import { isSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
+import { claimsIn } from '#runtime/host/crypto/claims.ts';
 import { signIn } from '../pbft/statements.ts';
 import type { AnyEffect, AnyEvent, AnyReplica, Life, Subject } from './cluster.ts';
 

@@ -1,5 +1,5 @@
 /** The checks that the conformance suite runs on every protocol, each with the sentence that it checks. */
-import { withSwitch } from '#protocols/contract/switches.ts';
+import { withSwitch } from '#protocols/shared/contract/switches.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
 import { harnessOf } from '../fixtures/harnesses.ts';
 import { everyPartIsLimited, floodsFillNothing } from './bounds.ts';

@@ -1,13 +1,13 @@
 /** One general, fed by hand. Δ is 100 ticks. */
-import type { Effect, Event, Json } from '#protocols/contract/replica.ts';
-import { profiles } from '#protocols/contract/timing.ts';
+import type { Effect, Event, Json } from '#protocols/shared/contract/replica.ts';
+import { profiles } from '#protocols/shared/contract/timing.ts';
 import type { GeneralsNote } from '#protocols/generals/events.ts';
 import type { OrderMessage } from '#protocols/generals/messages.ts';
 import { generals } from '#protocols/generals/protocol.ts';
 import { createReplica, type GeneralsReplica } from '#protocols/generals/replica.ts';
 import { attack, generalsOn, type Order, type Path } from '#protocols/generals/rules.ts';
-import { toBeSigned } from '#protocols/kit/signatures/signed.ts';
-import { applyWrites } from '#lib/host/storage.ts';
+import { toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
+import { applyWrites } from '#runtime/host/storage.ts';
 import { r, roster } from '../fixtures/ids.ts';
 import { signIn } from '../pbft/statements.ts';
 

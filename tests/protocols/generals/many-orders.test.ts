@@ -1,18 +1,18 @@
 /** Liars give, pass on and invent any number of orders. Each is decided by all loyal lieutenants, or by none. */
 import { expect, test } from 'vitest';
-import type { BehaviourKind } from '#protocols/checking/behaviour.ts';
-import type { AnyHarness } from '#protocols/checking/harness.ts';
-import { stepsAt, type ScriptAction, type Script } from '#protocols/checking/schedule.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { Effect } from '#protocols/contract/replica.ts';
+import type { BehaviourKind } from '#protocols/shared/checking/behaviour.ts';
+import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
+import { stepsAt, type ScriptAction, type Script } from '#protocols/shared/checking/schedule.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Effect } from '#protocols/shared/contract/replica.ts';
 import type { GeneralsNote } from '#protocols/generals/events.ts';
 import type { OrderMessage } from '#protocols/generals/messages.ts';
 import { instancesKept, type Order } from '#protocols/generals/rules.ts';
 import type { GeneralsState } from '#protocols/generals/state.ts';
 import { ana, attackWith, ben, ida, lie } from '#protocols/generals/testing/schedules.ts';
-import { toBeSigned } from '#protocols/kit/signatures/signed.ts';
-import { playbackOf } from '#lib/simulator/scripts/playback.ts';
-import { Random } from '#lib/simulator/random.ts';
+import { toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
+import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
+import { Random } from '#runtime/simulator/random.ts';
 import { harnessOf } from '../fixtures/harnesses.ts';
 
 type Kind = BehaviourKind<OrderMessage, GeneralsState, GeneralsNote>;

@@ -1,15 +1,15 @@
 /** What the generals show to hosts and screens: their schemas, summaries, counts and evidence. */
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { limits } from '#protocols/contract/limits.ts';
-import { summarySchema } from '#protocols/contract/summary.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { summarySchema } from '#protocols/shared/contract/summary.ts';
 import type { GeneralsNote } from '#protocols/generals/events.ts';
 import { accountability } from '#protocols/generals/evidence.ts';
 import type { OrderMessage } from '#protocols/generals/messages.ts';
 import { generals } from '#protocols/generals/protocol.ts';
 import { attack, pathsOf, retreat } from '#protocols/generals/rules.ts';
 import { counts, detailOf } from '#protocols/generals/summary.ts';
-import type { VerificationContext } from '#protocols/kit/evidence/evidence.ts';
+import type { VerificationContext } from '#protocols/shared/kit/evidence/evidence.ts';
 import { r, roster } from '../fixtures/ids.ts';
 import { Bench, oral, signed } from './bench.ts';
 

@@ -1,15 +1,15 @@
 /** The generals with hosts, disks, clocks and signatures. */
 import { describe, expect, test } from 'vitest';
-import { stepsAt, type ScriptAction, type Script } from '#protocols/checking/schedule.ts';
+import { stepsAt, type ScriptAction, type Script } from '#protocols/shared/checking/schedule.ts';
 import type { GeneralsState } from '#protocols/generals/state.ts';
 import * as schedules from '#protocols/generals/testing/schedules.ts';
-import { playbackOf } from '#lib/simulator/scripts/playback.ts';
-import { Random } from '#lib/simulator/random.ts';
-import type { SeedOptions } from '#lib/simulator/run.ts';
-import { countsAt } from '#lib/ui/alone/measures.ts';
-import { played } from '../../ui/alone/played.ts';
+import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
+import { Random } from '#runtime/simulator/random.ts';
+import type { SeedOptions } from '#runtime/simulator/run.ts';
+import { countsAt } from '#ui/screens/alone/measures.ts';
+import { played } from '../../ui/screens/alone/played.ts';
 import { harnessOf } from '../fixtures/harnesses.ts';
-import { safeRuns, seedsUpTo, total } from '../../simulator/runs.ts';
+import { safeRuns, seedsUpTo, total } from '../../runtime/simulator/runs.ts';
 import { size } from '../../setup/size.ts';
 
 const { ana, ben, eva, ida, attackWith, lie, slow } = schedules;

@@ -4,9 +4,9 @@ import { attack, retreat, type Order } from '#protocols/generals/rules.ts';
 import { counts } from '#protocols/generals/summary.ts';
 import { mistakes } from '#protocols/generals/testing/bugs.ts';
 import { play, situationsOf, type Situation } from '#protocols/generals/testing/lockstep.ts';
-import { subsetsOf } from '#lib/simulator/faults/healing.ts';
-import { Random } from '#lib/simulator/random.ts';
-import { allRules, costOf, worldsOf } from '#lib/ui/exhibits/generals/exhibit.ts';
+import { subsetsOf } from '#runtime/simulator/faults/healing.ts';
+import { Random } from '#runtime/simulator/random.ts';
+import { allRules, costOf, worldsOf } from '#features/reference/exhibits/generals/exhibit.ts';
 import { nonEmpty } from '../../setup/present.ts';
 import { size } from '../../setup/size.ts';
 

@@ -1,5 +1,5 @@
 /** Replica 0 of four under test, and the messages that the others may send it. */
-import type { JobResult, Json } from '#protocols/contract/replica.ts';
+import type { JobResult, Json } from '#protocols/shared/contract/replica.ts';
 import { inParts } from '#protocols/honeybadger/catching-up.ts';
 import type { BadgerNote } from '#protocols/honeybadger/events.ts';
 import {
@@ -15,8 +15,8 @@ import { createReplica } from '#protocols/honeybadger/replica.ts';
 import * as rules from '#protocols/honeybadger/rules.ts';
 import type { Options } from '#protocols/honeybadger/setting.ts';
 import { type BadgerEffect, type BadgerState, proposalAt } from '#protocols/honeybadger/state.ts';
-import { type AgreementStatement, messageOf } from '#protocols/kit/agreement/messages.ts';
-import type { Batch } from '#protocols/kit/requests/signed-batch.ts';
+import { type AgreementStatement, messageOf } from '#protocols/shared/kit/agreement/messages.ts';
+import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { r } from '../fixtures/ids.ts';
 import { ReplicaBench } from '../fixtures/replica-bench.ts';
 import { checkpoint, signed, signedRequest, signIn } from '../pbft/statements.ts';

@@ -1,12 +1,12 @@
 /** The guards of repetition, catching up and restarts, on one replica. */
 import { describe, expect, test } from 'vitest';
-import { limits } from '#protocols/contract/limits.ts';
-import type { Json } from '#protocols/contract/replica.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Json } from '#protocols/shared/contract/replica.ts';
 import { inParts } from '#protocols/honeybadger/catching-up.ts';
 import { createReplica } from '#protocols/honeybadger/replica.ts';
-import { agreementKey } from '#protocols/kit/agreement/agreement.ts';
-import { Service } from '#protocols/contract/service.ts';
-import { profiles } from '#protocols/contract/timing.ts';
+import { agreementKey } from '#protocols/shared/kit/agreement/agreement.ts';
+import { Service } from '#protocols/shared/contract/service.ts';
+import { profiles } from '#protocols/shared/contract/timing.ts';
 import { put, r, roster } from '../fixtures/ids.ts';
 import { batch, checkpoint, signedRequest } from '../pbft/statements.ts';
 import {

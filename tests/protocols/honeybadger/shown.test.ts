@@ -1,7 +1,7 @@
 /** What others see of HoneyBadger: its messages on the wire, its evidence, and its summaries. */
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { limits } from '#protocols/contract/limits.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
 import { inParts } from '#protocols/honeybadger/catching-up.ts';
 import { badgerEvents, type BadgerNote } from '#protocols/honeybadger/events.ts';
 import { accountability, topicOf } from '#protocols/honeybadger/evidence.ts';
@@ -20,8 +20,8 @@ import {
   summarize,
   summarizeMessage,
 } from '#protocols/honeybadger/summary.ts';
-import { shortDigest } from '#protocols/kit/encoding/digest.ts';
-import type { VerificationContext } from '#protocols/kit/evidence/evidence.ts';
+import { shortDigest } from '#protocols/shared/kit/encoding/digest.ts';
+import type { VerificationContext } from '#protocols/shared/kit/evidence/evidence.ts';
 import { r, roster, writer, shownPut } from '../fixtures/ids.ts';
 import { batch, checkpoint, signed } from '../pbft/statements.ts';
 import { at, Bench, inAgreement, labelOf, shares, status, val, vote } from './bench.ts';

@@ -1,7 +1,7 @@
 /** The rules and scenarios of one slot. The invariants are checked at every step. */
 import { describe, expect, test } from 'vitest';
-import { quietWorld } from '#protocols/checking/schedule.ts';
-import type { SignedRequest } from '#protocols/contract/client.ts';
+import { quietWorld } from '#protocols/shared/checking/schedule.ts';
+import type { SignedRequest } from '#protocols/shared/contract/client.ts';
 import { isSealed } from '#protocols/honeybadger/messages.ts';
 import { createReplica } from '#protocols/honeybadger/replica.ts';
 import * as rules from '#protocols/honeybadger/rules.ts';
@@ -9,7 +9,7 @@ import { settingOf } from '#protocols/honeybadger/setting.ts';
 import { counts, messagesPerSlot } from '#protocols/honeybadger/summary.ts';
 import { badgerHarness } from '#protocols/honeybadger/testing/index.ts';
 import { lie, slow } from '#protocols/honeybadger/testing/schedules.ts';
-import type { Batch } from '#protocols/kit/requests/signed-batch.ts';
+import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { countByKind, inTotal } from '../fixtures/counts.ts';
 import { c, put, roster } from '../fixtures/ids.ts';
 import { World } from './world.ts';

@@ -1,5 +1,5 @@
 /** A simulated cluster of HoneyBadger for tests that drop messages by their content. */
-import type { ScriptStep } from '#protocols/checking/schedule.ts';
+import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import type { BadgerNote } from '#protocols/honeybadger/events.ts';
 import type { BadgerMessage } from '#protocols/honeybadger/messages.ts';
 import type { BadgerState } from '#protocols/honeybadger/state.ts';

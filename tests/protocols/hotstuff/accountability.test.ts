@@ -1,15 +1,15 @@
 /** What the room and the verifier ask HotStuff about statements, and the exact limits of each kind of evidence (V1). */
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { profiles } from '#protocols/contract/timing.ts';
+import { profiles } from '#protocols/shared/contract/timing.ts';
 import { threeChain } from '#protocols/hotstuff/certificates.ts';
 import { accountabilityOf } from '#protocols/hotstuff/evidence.ts';
 import type { HotStuffStatement } from '#protocols/hotstuff/messages.ts';
 import { hotStuff } from '#protocols/hotstuff/protocol.ts';
 import { chainCounts, messagesPer, phaseCounts } from '#protocols/hotstuff/summary.ts';
-import { shortDigest } from '#protocols/kit/encoding/digest.ts';
-import type { VerificationContext } from '#protocols/kit/evidence/evidence.ts';
-import type { Signed } from '#protocols/kit/signatures/signed.ts';
+import { shortDigest } from '#protocols/shared/kit/encoding/digest.ts';
+import type { VerificationContext } from '#protocols/shared/kit/evidence/evidence.ts';
+import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import { r, roster } from '../fixtures/ids.ts';
 import { by, digest, verificationContextOf } from '../pbft/testimony.ts';

@@ -1,7 +1,11 @@
 /** Certificates that are aggregates: combined by the host, and read like any other. */
 import { describe, expect, test } from 'vitest';
-import { bitmapOf, statementsOf, type Aggregate } from '#protocols/kit/signatures/aggregate.ts';
-import type { Signed } from '#protocols/kit/signatures/signed.ts';
+import {
+  bitmapOf,
+  statementsOf,
+  type Aggregate,
+} from '#protocols/shared/kit/signatures/aggregate.ts';
+import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { accountabilityOf } from '#protocols/hotstuff/evidence.ts';
 import { threeChain } from '#protocols/hotstuff/certificates.ts';
 import type { Block, Certificate, Vote } from '#protocols/hotstuff/messages.ts';

@@ -1,6 +1,6 @@
 /** One HotStuff replica on the bench. */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { Event, Json } from '#protocols/contract/replica.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Event, Json } from '#protocols/shared/contract/replica.ts';
 import * as chainedRules from '#protocols/hotstuff/chained.ts';
 import type { Block, HotStuffMessage } from '#protocols/hotstuff/messages.ts';
 import type { HotStuffNote } from '#protocols/hotstuff/events.ts';

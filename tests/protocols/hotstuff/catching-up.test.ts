@@ -1,7 +1,7 @@
 /** A replica that was away catches up, whatever was decided meanwhile (C13, C15). Nobody lies, and nothing is lost. */
 import { describe, expect, test } from 'vitest';
-import type { Command } from '#protocols/contract/commands.ts';
-import { limits } from '#protocols/contract/limits.ts';
+import type { Command } from '#protocols/shared/contract/commands.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
 import {
   basicHotStuffHarness,
   hotStuffHarness,

@@ -1,8 +1,8 @@
 /** The limits of what a certificate proves, and what follows when one arrives out of order. Replica 3 of four. */
 import { describe, expect, test } from 'vitest';
-import { limits } from '#protocols/contract/limits.ts';
-import { Service } from '#protocols/contract/service.ts';
-import { profiles } from '#protocols/contract/timing.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { Service } from '#protocols/shared/contract/service.ts';
+import { profiles } from '#protocols/shared/contract/timing.ts';
 import { conflictOf, phased } from '#protocols/hotstuff/certificates.ts';
 import { leaderNow } from '#protocols/hotstuff/clients.ts';
 import type { Block, Phase } from '#protocols/hotstuff/messages.ts';

@@ -1,6 +1,6 @@
 /** Checkpoints, pruning, and the state that a replica far behind fetches. Replica 3 of four, K = 4. */
 import { describe, expect, test } from 'vitest';
-import type { Json } from '#protocols/contract/replica.ts';
+import type { Json } from '#protocols/shared/contract/replica.ts';
 import type { Block, Certificate, HotStuffMessage } from '#protocols/hotstuff/messages.ts';
 import type { HotStuffEffect } from '#protocols/hotstuff/state.ts';
 import { put, r } from '../fixtures/ids.ts';

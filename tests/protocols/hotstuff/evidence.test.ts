@@ -6,9 +6,9 @@ import {
   evidenceSchema,
   type Accountability,
   type Evidence,
-} from '#protocols/kit/evidence/evidence.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import type { Signed } from '#protocols/kit/signatures/signed.ts';
+} from '#protocols/shared/kit/evidence/evidence.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { accountabilityOf } from '#protocols/hotstuff/evidence.ts';
 import { phased, threeChain, twoChain } from '#protocols/hotstuff/certificates.ts';
 import type { HotStuffStatement } from '#protocols/hotstuff/messages.ts';

@@ -1,6 +1,6 @@
 /** The checks on questions for blocks and states, and on their answers (C13, C15). Replica 3 of four. */
 import { describe, expect, test } from 'vitest';
-import { limits } from '#protocols/contract/limits.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Block, HotStuffMessage } from '#protocols/hotstuff/messages.ts';
 import type { StableCheckpoint } from '#protocols/hotstuff/state.ts';
 import { keysOf, notes, sends, timer } from '../fixtures/effects-in-words.ts';

@@ -4,8 +4,8 @@ import {
   evidenceProblem,
   type Accountability,
   type ForkVerdict,
-} from '#protocols/kit/evidence/evidence.ts';
-import type { Signed } from '#protocols/kit/signatures/signed.ts';
+} from '#protocols/shared/kit/evidence/evidence.ts';
+import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { accountabilityOf } from '#protocols/hotstuff/evidence.ts';
 import { phased, threeChain, twoChain } from '#protocols/hotstuff/certificates.ts';
 import type { HotStuffStatement, Vote } from '#protocols/hotstuff/messages.ts';

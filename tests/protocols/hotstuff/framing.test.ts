@@ -3,11 +3,11 @@
  * restarts, lost writes, timeouts and partitions.
  */
 import { expect, test } from 'vitest';
-import type { Evidence } from '#protocols/kit/evidence/evidence.ts';
-import type { Signed } from '#protocols/kit/signatures/signed.ts';
+import type { Evidence } from '#protocols/shared/kit/evidence/evidence.ts';
+import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { harnessOf } from '../fixtures/harnesses.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
-import { runSeed } from '#lib/simulator/run.ts';
+import { runSeed } from '#runtime/simulator/run.ts';
 import { verificationContextOf } from '../pbft/testimony.ts';
 import { size } from '../../setup/size.ts';
 

@@ -1,8 +1,8 @@
 /** The checks in the handlers of HotStuff that no story needs, one by one. Replica 3 of four unless a test says otherwise. */
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { quietWorld } from '#protocols/checking/schedule.ts';
-import { limits } from '#protocols/contract/limits.ts';
+import { quietWorld } from '#protocols/shared/checking/schedule.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
 import * as basicRules from '#protocols/hotstuff/basic.ts';
 import { genesisCertificate } from '#protocols/hotstuff/certificates.ts';
 import * as jolteonRules from '#protocols/hotstuff/jolteon.ts';

@@ -1,6 +1,6 @@
 /** How a replica of HotStuff keeps others level, stops signing, and returns after a crash. Replica 3 of four. */
 import { describe, expect, test } from 'vitest';
-import type { Json } from '#protocols/contract/replica.ts';
+import type { Json } from '#protocols/shared/contract/replica.ts';
 import { type Block, type HotStuffMessage, type Phase } from '#protocols/hotstuff/messages.ts';
 import { notes, replies, sends, timer } from '../fixtures/effects-in-words.ts';
 import { r } from '../fixtures/ids.ts';

@@ -1,6 +1,6 @@
 /** CI10: with any f replicas crashed, the committed chain grows. */
 import { describe, expect, test } from 'vitest';
-import { faultsTolerated } from '#protocols/contract/quorum.ts';
+import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
 import { hotStuffHarness, jolteonHarness } from '#protocols/hotstuff/testing/index.ts';
 import type { Rotation } from '#protocols/hotstuff/rules.ts';
 import { HotStuffWorld, rotating } from './world.ts';

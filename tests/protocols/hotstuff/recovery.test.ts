@@ -1,7 +1,7 @@
 /** How a replica fetches missing blocks, and how it recovers after a crash. Replica 3 of four. */
 import { describe, expect, test } from 'vitest';
-import type { Json } from '#protocols/contract/replica.ts';
-import { limits } from '#protocols/contract/limits.ts';
+import type { Json } from '#protocols/shared/contract/replica.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Block, HotStuffMessage } from '#protocols/hotstuff/messages.ts';
 import { r } from '../fixtures/ids.ts';
 import { batch } from '../pbft/statements.ts';

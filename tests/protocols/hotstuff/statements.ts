@@ -1,8 +1,8 @@
 /** Blocks, certificates and timeouts made by hand. Signatures here only name the signer. */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import { byzantineQuorum } from '#protocols/contract/quorum.ts';
-import type { Signed } from '#protocols/kit/signatures/signed.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { byzantineQuorum } from '#protocols/shared/contract/quorum.ts';
+import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import {
   type Block,
   type Certificate,

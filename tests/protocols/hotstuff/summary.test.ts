@@ -1,7 +1,7 @@
 /** What a screen shows of the tree: replica 3 of four on the bench, and clusters in the simulator. */
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { shortDigest } from '#protocols/kit/encoding/digest.ts';
+import { shortDigest } from '#protocols/shared/kit/encoding/digest.ts';
 import {
   blocksMax,
   chainCounts,
@@ -11,8 +11,8 @@ import {
   treeOf,
   type TreeSummary,
 } from '#protocols/hotstuff/summary.ts';
-import { traceBatchSchema } from '#lib/host/trace-wire.ts';
-import { logTailMax } from '#protocols/contract/summary.ts';
+import { traceBatchSchema } from '#runtime/host/trace-wire.ts';
+import { logTailMax } from '#protocols/shared/contract/summary.ts';
 import type { Block, HotStuffMessage, Phase } from '#protocols/hotstuff/messages.ts';
 import { genesisDigest } from '#protocols/hotstuff/certificates.ts';
 import { basicHotStuffHarness } from '#protocols/hotstuff/testing/index.ts';

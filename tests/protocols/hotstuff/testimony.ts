@@ -1,5 +1,5 @@
 /** Statements of HotStuff for tests of forensics, with signatures that `isSigned` of a test's verification accepts. */
-import type { Signed } from '#protocols/kit/signatures/signed.ts';
+import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import type { Proposal, Timeout, Vote } from '#protocols/hotstuff/messages.ts';
 import { by, digest } from '../pbft/testimony.ts';
 

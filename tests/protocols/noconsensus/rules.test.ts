@@ -1,18 +1,18 @@
 /** NC1 to NC9, on single replicas whose messages the test carries. */
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
-import { Client } from '#protocols/client/core.ts';
-import type { StoreCommand } from '#protocols/contract/commands.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import type { Json } from '#protocols/contract/replica.ts';
-import { Service } from '#protocols/contract/service.ts';
-import { profiles } from '#protocols/contract/timing.ts';
+import { Client } from '#protocols/shared/client/core.ts';
+import type { StoreCommand } from '#protocols/shared/contract/commands.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Json } from '#protocols/shared/contract/replica.ts';
+import { Service } from '#protocols/shared/contract/service.ts';
+import { profiles } from '#protocols/shared/contract/timing.ts';
 import { messageSchema, type StoreMessage, type Version } from '#protocols/noconsensus/messages.ts';
 import { noConsensus } from '#protocols/noconsensus/protocol.ts';
 import { compareStamps, mergedBytesMax } from '#protocols/noconsensus/rules.ts';
 import { heartbeatTimer, type StoreEffect } from '#protocols/noconsensus/state.ts';
-import { applyWrites } from '#lib/host/storage.ts';
-import { seated } from '../client/options.ts';
+import { applyWrites } from '#runtime/host/storage.ts';
+import { seated } from '../shared/client/options.ts';
 import { c, put, r, roster } from '../fixtures/ids.ts';
 import { isFullSize } from '../../setup/size.ts';
 

@@ -1,13 +1,13 @@
 /** NCS1 to NCS5, and the promises of whole clusters. */
 import { expect, test } from 'vitest';
-import { quietWorld, type Script, type ScriptStep } from '#protocols/checking/schedule.ts';
+import { quietWorld, type Script, type ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import { detailOf } from '#protocols/noconsensus/summary.ts';
 import { noConsensusHarness } from '#protocols/noconsensus/testing/index.ts';
 import * as schedules from '#protocols/noconsensus/testing/schedules.ts';
-import { reachedIn, campaign } from '#lib/simulator/campaign.ts';
-import { judgeAnswers, notLinearizable } from '#lib/simulator/checks/history.ts';
-import { runSeed } from '#lib/simulator/run.ts';
-import { playbackOf } from '#lib/simulator/scripts/playback.ts';
+import { reachedIn, campaign } from '#runtime/simulator/campaign.ts';
+import { judgeAnswers, notLinearizable } from '#runtime/simulator/checks/history.ts';
+import { runSeed } from '#runtime/simulator/run.ts';
+import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
 import { harnessOf } from '../fixtures/harnesses.ts';
 import { put } from '../fixtures/ids.ts';
 import { isFullSize } from '../../setup/size.ts';

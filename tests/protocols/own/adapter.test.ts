@@ -1,8 +1,8 @@
 /** The sample behind the adapter, in the simulator with its real host, clients and checks of linearizability. */
 import { expect, test } from 'vitest';
-import { runSeed } from '#lib/simulator/run.ts';
-import { type AnyHarness, harnessOf } from '#protocols/checking/harness.ts';
-import type { Protocol } from '#protocols/contract/protocol.ts';
+import { runSeed } from '#runtime/simulator/run.ts';
+import { type AnyHarness, harnessOf } from '#protocols/shared/checking/harness.ts';
+import type { Protocol } from '#protocols/shared/contract/protocol.ts';
 import { OwnReplica } from '#protocols/own/adapter.ts';
 import type { OpenFile } from '#protocols/own/calls.ts';
 import { compileRaft } from '#protocols/own/file.ts';
@@ -10,7 +10,7 @@ import type { OwnMessage } from '#protocols/own/messages.ts';
 import { type OwnNote, ownOutline } from '#protocols/own/protocol.ts';
 import { sampleSource } from '#protocols/own/sample.ts';
 import type { OwnState } from '#protocols/own/state.ts';
-import { sandbox } from '../../sandbox/files.ts';
+import { sandbox } from '../../runtime/sandbox/files.ts';
 import { isFullSize, size } from '../../setup/size.ts';
 
 function run(open: OpenFile, seed: number, isTraced = false) {

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import type { Json } from '#protocols/contract/replica.ts';
+import type { Json } from '#protocols/shared/contract/replica.ts';
 import type { FileStep } from '#protocols/own/calls.ts';
 import { compileRaft } from '#protocols/own/file.ts';
 import type { OwnMessage } from '#protocols/own/messages.ts';
 import { logIn, logWrites } from '#protocols/own/records.ts';
 import { sampleSource } from '#protocols/own/sample.ts';
 import { isFullSize } from '../../setup/size.ts';
-import { failureOf, sandbox, setting } from '../../sandbox/files.ts';
+import { failureOf, sandbox, setting } from '../../runtime/sandbox/files.ts';
 
 const status = `function status() { return { role: 'follower', term: 0, leader: null }; }`;
 const entry = (term: number) => ({ term, command: `c${term}` });

@@ -1,6 +1,6 @@
 /** The guards of the acceptor, in all three forms. */
 import { describe, expect, test } from 'vitest';
-import { limits } from '#protocols/contract/limits.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
 import { fastPaxos, multiPaxos, paxos } from '#protocols/paxos/protocol.ts';
 import { timers } from '#protocols/paxos/state.ts';
 import { r } from '../fixtures/ids.ts';

@@ -1,9 +1,9 @@
 /** How a Paxos replica fetches decisions and snapshots, and how it answers such questions. */
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { limits } from '#protocols/contract/limits.ts';
-import { profiles } from '#protocols/contract/timing.ts';
-import { transfersTimer } from '#protocols/log/transfers.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { profiles } from '#protocols/shared/contract/timing.ts';
+import { transfersTimer } from '#protocols/shared/log/transfers.ts';
 import { noop, type Value } from '#protocols/paxos/messages.ts';
 import { fastPaxos, paxos } from '#protocols/paxos/protocol.ts';
 import { timers } from '#protocols/paxos/state.ts';

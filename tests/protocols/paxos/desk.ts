@@ -1,9 +1,9 @@
 /** Paxos replicas without time: a test delivers each message and ends each timer. The invariants are always checked. */
-import type { Violation } from '#protocols/checking/checker.ts';
-import type { ClientMessage, ClientReply } from '#protocols/contract/client.ts';
-import type { Event, Json } from '#protocols/contract/replica.ts';
-import { Service } from '#protocols/contract/service.ts';
-import { profiles } from '#protocols/contract/timing.ts';
+import type { Violation } from '#protocols/shared/checking/checker.ts';
+import type { ClientMessage, ClientReply } from '#protocols/shared/contract/client.ts';
+import type { Event, Json } from '#protocols/shared/contract/replica.ts';
+import { Service } from '#protocols/shared/contract/service.ts';
+import { profiles } from '#protocols/shared/contract/timing.ts';
 import type { PaxosNote } from '#protocols/paxos/events.ts';
 import type { PaxosMessage } from '#protocols/paxos/messages.ts';
 import type { PaxosProtocol } from '#protocols/paxos/protocol.ts';

@@ -1,7 +1,7 @@
 /** What a Paxos replica executes, what it keeps on its disk, and what it does with a damaged one. */
 import { describe, expect, test } from 'vitest';
-import { limits } from '#protocols/contract/limits.ts';
-import type { Json } from '#protocols/contract/replica.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Json } from '#protocols/shared/contract/replica.ts';
 import { keyOf } from '#protocols/paxos/durable.ts';
 import { noop } from '#protocols/paxos/messages.ts';
 import { multiPaxos, paxos } from '#protocols/paxos/protocol.ts';

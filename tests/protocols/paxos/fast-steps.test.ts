@@ -1,6 +1,6 @@
 /** The guards of fast steps. With five replicas, a fast quorum is four and a classic one three. */
 import { describe, expect, test } from 'vitest';
-import { limits } from '#protocols/contract/limits.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
 import { noop, type Value, type Vote } from '#protocols/paxos/messages.ts';
 import { fastPaxos, multiPaxos } from '#protocols/paxos/protocol.ts';
 import { collidesOften } from '#protocols/paxos/rules.ts';

@@ -1,7 +1,7 @@
 /** Multi-Paxos: one ballot for all slots. */
 import { expect, test } from 'vitest';
-import type { ReadMode } from '#protocols/contract/client.ts';
-import { limits } from '#protocols/contract/limits.ts';
+import type { ReadMode } from '#protocols/shared/contract/client.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
 import { multiPaxos } from '#protocols/paxos/protocol.ts';
 import { timers } from '#protocols/paxos/state.ts';
 import { c } from '../fixtures/ids.ts';

@@ -1,6 +1,6 @@
 /** The guards of the proposer, without a leader. */
 import { describe, expect, test } from 'vitest';
-import { limits } from '#protocols/contract/limits.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
 import { noop } from '#protocols/paxos/messages.ts';
 import { paxos } from '#protocols/paxos/protocol.ts';
 import { backOff, nextBallot, pick } from '#protocols/paxos/rules.ts';

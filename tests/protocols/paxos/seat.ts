@@ -3,9 +3,9 @@
  * three, so the ballots 1, 4 and 7 are its own, 2 and 5 are those of replica 2, and 3 and 6 those of replica 0.
  */
 import * as v from 'valibot';
-import type { ClientRequest } from '#protocols/contract/client.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import type { Event, Json } from '#protocols/contract/replica.ts';
+import type { ClientRequest } from '#protocols/shared/contract/client.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Event, Json } from '#protocols/shared/contract/replica.ts';
 import { paxosEvents, type PaxosNote } from '#protocols/paxos/events.ts';
 import {
   messageSchema,

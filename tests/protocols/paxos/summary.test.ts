@@ -1,10 +1,10 @@
 /** What screens get to see of a Paxos replica and of its messages, and what the wire accepts. */
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { clientId } from '#protocols/contract/ids.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import { logTailMax } from '#protocols/contract/summary.ts';
-import { Reader, Writer } from '#protocols/kit/encoding/binary.ts';
+import { clientId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { logTailMax } from '#protocols/shared/contract/summary.ts';
+import { Reader, Writer } from '#protocols/shared/kit/encoding/binary.ts';
 import { paxosEvents, type PaxosNote } from '#protocols/paxos/events.ts';
 import { codec, noop, type PaxosMessage } from '#protocols/paxos/messages.ts';
 import { fastPaxos, multiPaxos, paxos } from '#protocols/paxos/protocol.ts';

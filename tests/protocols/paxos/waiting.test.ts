@@ -1,6 +1,6 @@
 /** Requests that wait for a slot: help for a replica that loses, turns and shares of members, and a change of leaders. */
 import { describe, expect, test } from 'vitest';
-import { limits } from '#protocols/contract/limits.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
 import { noop, type Value } from '#protocols/paxos/messages.ts';
 import { fastPaxos, multiPaxos, paxos } from '#protocols/paxos/protocol.ts';
 import { timers } from '#protocols/paxos/state.ts';

@@ -1,11 +1,11 @@
 /** What the room and the verifier ask PBFT about statements, and the exact limits of each kind of evidence (V1). */
 import { describe, expect, test } from 'vitest';
-import { shortDigest } from '#protocols/kit/encoding/digest.ts';
-import type { Signed } from '#protocols/kit/signatures/signed.ts';
+import { shortDigest } from '#protocols/shared/kit/encoding/digest.ts';
+import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { pbftAccountability as accountability } from '#protocols/pbft/evidence.ts';
 import type { PbftStatement, ViewChange } from '#protocols/pbft/messages.ts';
 import { pbft } from '#protocols/pbft/protocol.ts';
-import { digestOf } from '#protocols/slots/messages.ts';
+import { digestOf } from '#protocols/shared/slots/messages.ts';
 import { r, shownPut } from '../fixtures/ids.ts';
 import { inView } from './situations.ts';
 import * as made from './statements.ts';

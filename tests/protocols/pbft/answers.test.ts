@@ -1,8 +1,8 @@
 /** K11: small questions bring no flood of answers. Tests replica 1 of four alone. */
 import { expect, test } from 'vitest';
-import { limits } from '#protocols/contract/limits.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
 import type { PbftMessage } from '#protocols/pbft/messages.ts';
-import { digestOf } from '#protocols/slots/messages.ts';
+import { digestOf } from '#protocols/shared/slots/messages.ts';
 import { r } from '../fixtures/ids.ts';
 import { Bench, sent } from './bench.ts';
 import { batch, carrying, checkpoint, newView, viewChange } from './statements.ts';

@@ -1,8 +1,8 @@
 /** Drives one PBFT replica alone, without a cluster. */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { Event, Json } from '#protocols/contract/replica.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Event, Json } from '#protocols/shared/contract/replica.ts';
 import type { PbftMessage } from '#protocols/pbft/messages.ts';
-import type { Batch } from '#protocols/kit/requests/signed-batch.ts';
+import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import type { PbftNote } from '#protocols/pbft/events.ts';
 import { createReplica } from '#protocols/pbft/replica.ts';
 import * as honest from '#protocols/pbft/rules.ts';

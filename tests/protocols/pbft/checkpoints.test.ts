@@ -1,6 +1,6 @@
 /** Checkpoints and state transfer (OSDI '99 §4.3, P11 and P12), and recovery from disk (P22). */
 import { describe, expect, test } from 'vitest';
-import { historyOf } from '#protocols/slots/execution.ts';
+import { historyOf } from '#protocols/shared/slots/execution.ts';
 import { r } from '../fixtures/ids.ts';
 import { Bench, applied, notesOf, sentOf } from './bench.ts';
 import { mislisting, poisoning } from './liars.ts';

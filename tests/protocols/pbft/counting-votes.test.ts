@@ -1,11 +1,11 @@
 /** Which votes make a quorum in PBFT, and which are still worth verifying. Replica 1 of four. */
 import { describe, expect, test } from 'vitest';
-import { profiles } from '#protocols/contract/timing.ts';
+import { profiles } from '#protocols/shared/contract/timing.ts';
 import { pbft } from '#protocols/pbft/protocol.ts';
 import * as rules from '#protocols/pbft/rules.ts';
 import { type PbftState, type Slot, slotAt } from '#protocols/pbft/state.ts';
 import { counts, messagesPer } from '#protocols/pbft/summary.ts';
-import { digestOf } from '#protocols/slots/messages.ts';
+import { digestOf } from '#protocols/shared/slots/messages.ts';
 import { notes, replies, sends } from '../fixtures/effects-in-words.ts';
 import { c, r, roster } from '../fixtures/ids.ts';
 import { applied, Bench, sentOf } from './bench.ts';

@@ -1,6 +1,6 @@
 /** Messages per decision between distinct replicas, exactly. */
 import { describe, expect, test } from 'vitest';
-import { byzantineQuorum } from '#protocols/contract/quorum.ts';
+import { byzantineQuorum } from '#protocols/shared/contract/quorum.ts';
 import { counts as counting, messagesPer } from '#protocols/pbft/summary.ts';
 import { countByKind, inTotal, type Counts } from '../fixtures/counts.ts';
 import { settingOf } from '#protocols/pbft/setting.ts';

@@ -6,9 +6,9 @@ import {
   evidenceSchema,
   prove,
   type Evidence,
-} from '#protocols/kit/evidence/evidence.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import type { Signed } from '#protocols/kit/signatures/signed.ts';
+} from '#protocols/shared/kit/evidence/evidence.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { doubleVote, pbftAccountability as pbft } from '#protocols/pbft/evidence.ts';
 import { nullDigest, type PbftStatement } from '#protocols/pbft/messages.ts';
 import { r } from '../fixtures/ids.ts';

@@ -1,7 +1,7 @@
 /** V2: finds the liars behind two contradicting commit certificates. */
 import { describe, expect, test } from 'vitest';
-import { evidenceProblem, type ForkVerdict } from '#protocols/kit/evidence/evidence.ts';
-import type { Signed } from '#protocols/kit/signatures/signed.ts';
+import { evidenceProblem, type ForkVerdict } from '#protocols/shared/kit/evidence/evidence.ts';
+import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { pbftAccountability as pbft } from '#protocols/pbft/evidence.ts';
 import type { Commit, PbftStatement } from '#protocols/pbft/messages.ts';
 import {

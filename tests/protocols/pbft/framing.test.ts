@@ -4,7 +4,7 @@
  */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Signed } from '#protocols/kit/signatures/signed.ts';
+import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { pbftAccountability as pbft } from '#protocols/pbft/evidence.ts';
 import type { PbftStatement, PreparedCertificate, ViewChange } from '#protocols/pbft/messages.ts';
 import { r } from '../fixtures/ids.ts';

@@ -1,13 +1,13 @@
 /** The checks in the handlers of PBFT that no story needs, one by one. Replica 1 of four unless a test says otherwise. */
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { limits } from '#protocols/contract/limits.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
 import { messageSchema, type PbftMessage } from '#protocols/pbft/messages.ts';
 import { pbft } from '#protocols/pbft/protocol.ts';
 import * as rules from '#protocols/pbft/rules.ts';
 import { settingOf } from '#protocols/pbft/setting.ts';
 import type { PbftState } from '#protocols/pbft/state.ts';
-import { digestOf } from '#protocols/slots/messages.ts';
+import { digestOf } from '#protocols/shared/slots/messages.ts';
 import {
   keysOf,
   notes,

@@ -1,7 +1,7 @@
 /** The history is one digest over all executed slots. If replicas differ in one slot, it differs in all later ones. */
 import { describe, expect, test } from 'vitest';
 import { r } from '../fixtures/ids.ts';
-import { executedAbove, historyOf } from '#protocols/slots/execution.ts';
+import { executedAbove, historyOf } from '#protocols/shared/slots/execution.ts';
 import { Bench } from './bench.ts';
 import { batch, carrying, checkpoint, signedRequest } from './statements.ts';
 import { PbftWorld } from './world.ts';

@@ -1,11 +1,11 @@
 /** Each checker finds its violation, and nothing in the same case without it. */
 import { expect, test } from 'vitest';
-import type { Effect, Event } from '#protocols/contract/replica.ts';
-import { toBeSigned } from '#protocols/kit/signatures/signed.ts';
-import { Service } from '#protocols/contract/service.ts';
-import { profiles } from '#protocols/contract/timing.ts';
+import type { Effect, Event } from '#protocols/shared/contract/replica.ts';
+import { toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
+import { Service } from '#protocols/shared/contract/service.ts';
+import { profiles } from '#protocols/shared/contract/timing.ts';
 import type { PbftMessage, ViewChange } from '#protocols/pbft/messages.ts';
-import { digestOf } from '#protocols/slots/messages.ts';
+import { digestOf } from '#protocols/shared/slots/messages.ts';
 import { ClusterInvariants } from '#protocols/pbft/testing/invariants.ts';
 import { initialState, type PbftEffect, type PbftState, slotAt } from '#protocols/pbft/state.ts';
 import { settingOf } from '#protocols/pbft/setting.ts';

@@ -1,9 +1,9 @@
 /** Liars for the scenarios: honest replicas with changed messages or rules. */
-import type { ReplicaContext } from '#protocols/contract/protocol.ts';
-import type { Event, Replica } from '#protocols/contract/replica.ts';
-import { toBeSigned } from '#protocols/kit/signatures/signed.ts';
+import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
+import type { Event, Replica } from '#protocols/shared/contract/replica.ts';
+import { toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
 import type { PbftMessage } from '#protocols/pbft/messages.ts';
-import { digestOf } from '#protocols/slots/messages.ts';
+import { digestOf } from '#protocols/shared/slots/messages.ts';
 import type { PbftNote } from '#protocols/pbft/events.ts';
 import { createReplica } from '#protocols/pbft/replica.ts';
 import type { PbftEffect, PbftState } from '#protocols/pbft/state.ts';

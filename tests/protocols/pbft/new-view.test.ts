@@ -1,7 +1,7 @@
 /** The new view (OSDI '99 §4.4). Tests a single replica, by default replica 1 of four. */
 import { describe, expect, test } from 'vitest';
 import { nullDigest } from '#protocols/pbft/messages.ts';
-import { digestOf } from '#protocols/slots/messages.ts';
+import { digestOf } from '#protocols/shared/slots/messages.ts';
 import {
   isValidNewView,
   newViewPrePrepares,

@@ -1,6 +1,6 @@
 /** The normal case (OSDI '99 §4.2). Tests replica 1 of four alone, a backup in view 0. */
 import { describe, expect, test } from 'vitest';
-import { limits } from '#protocols/contract/limits.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
 import { r } from '../fixtures/ids.ts';
 import { applied, Bench, notesOf, reasonsOf, sent, sentOf } from './bench.ts';
 import {

@@ -1,6 +1,6 @@
 /** What a replica of PBFT reads back from its disk, and what it repeats. Replica 1 of four, K = 2. */
 import { describe, expect, test } from 'vitest';
-import type { Json } from '#protocols/contract/replica.ts';
+import type { Json } from '#protocols/shared/contract/replica.ts';
 import { notes, sends } from '../fixtures/effects-in-words.ts';
 import { Bench } from './bench.ts';
 import { inView, leaving, narrow, stableAtTwo, stopped } from './situations.ts';

@@ -1,8 +1,8 @@
 /** Whether a vote can still affect a replica. Tests replica 1 of four alone, a backup in view 0. */
 import { describe, expect, test } from 'vitest';
-import type { Relevance } from '#protocols/contract/protocol.ts';
+import type { Relevance } from '#protocols/shared/contract/protocol.ts';
 import type { PbftMessage } from '#protocols/pbft/messages.ts';
-import type { Batch } from '#protocols/kit/requests/signed-batch.ts';
+import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { relevanceOf } from '#protocols/pbft/ordering.ts';
 import { r } from '../fixtures/ids.ts';
 import { Bench, sent } from './bench.ts';

@@ -1,6 +1,6 @@
 /** Named scenarios of a whole cluster with at most f liars. The invariants are checked after every step. */
 import { expect, test } from 'vitest';
-import { profiles } from '#protocols/contract/timing.ts';
+import { profiles } from '#protocols/shared/contract/timing.ts';
 import { r } from '../fixtures/ids.ts';
 import { censoring, equivocating, forgetful, forging, silent } from './liars.ts';
 import { PbftWorld } from './world.ts';

@@ -1,8 +1,12 @@
 /** Statements and batches for tests. A signature only names its signer: hosts check signatures, replicas do not. */
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { notYetSigned, type Signed, type Statement } from '#protocols/kit/signatures/signed.ts';
-import type { SignedRequest } from '#protocols/contract/client.ts';
-import { byzantineQuorum } from '#protocols/contract/quorum.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import {
+  notYetSigned,
+  type Signed,
+  type Statement,
+} from '#protocols/shared/kit/signatures/signed.ts';
+import type { SignedRequest } from '#protocols/shared/contract/client.ts';
+import { byzantineQuorum } from '#protocols/shared/contract/quorum.ts';
 import type {
   Commit,
   NewView,
@@ -12,8 +16,8 @@ import type {
   PrePrepare,
   ViewChange,
 } from '#protocols/pbft/messages.ts';
-import { type Checkpoint, digestOf } from '#protocols/slots/messages.ts';
-import type { Batch } from '#protocols/kit/requests/signed-batch.ts';
+import { type Checkpoint, digestOf } from '#protocols/shared/slots/messages.ts';
+import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { newViewPrePrepares } from '#protocols/pbft/rules.ts';
 import { c, put, r, request } from '../fixtures/ids.ts';
 

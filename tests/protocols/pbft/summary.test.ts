@@ -1,10 +1,10 @@
 /** What screens show of a PBFT replica. Tests replica 1 of four alone, a backup in view 0. */
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { logTailMax } from '#protocols/contract/summary.ts';
-import { emptyHistory } from '#protocols/slots/execution.ts';
+import { logTailMax } from '#protocols/shared/contract/summary.ts';
+import { emptyHistory } from '#protocols/shared/slots/execution.ts';
 import type { PbftMessage } from '#protocols/pbft/messages.ts';
-import { digestOf } from '#protocols/slots/messages.ts';
+import { digestOf } from '#protocols/shared/slots/messages.ts';
 import { counts, detailOf, detailSchema } from '#protocols/pbft/summary.ts';
 import { pbft } from '#protocols/pbft/protocol.ts';
 import { r, roster, shownPut } from '../fixtures/ids.ts';

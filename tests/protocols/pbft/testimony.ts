@@ -1,14 +1,14 @@
 /** Statements of PBFT for tests, with a cheap signature: a digest keyed by its signer's name. */
-import type { VerificationContext } from '#protocols/kit/evidence/evidence.ts';
-import { sha256Hex } from '#protocols/kit/encoding/digest.ts';
-import type { MemberId } from '#protocols/contract/ids.ts';
-import { byzantineQuorum } from '#protocols/contract/quorum.ts';
+import type { VerificationContext } from '#protocols/shared/kit/evidence/evidence.ts';
+import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { byzantineQuorum } from '#protocols/shared/contract/quorum.ts';
 import {
   signedText,
   type Signed,
   type SigningDomain,
   type Statement,
-} from '#protocols/kit/signatures/signed.ts';
+} from '#protocols/shared/kit/signatures/signed.ts';
 import type {
   Commit,
   NewView,
@@ -17,7 +17,7 @@ import type {
   Prepare,
   ViewChange,
 } from '#protocols/pbft/messages.ts';
-import type { Checkpoint } from '#protocols/slots/messages.ts';
+import type { Checkpoint } from '#protocols/shared/slots/messages.ts';
 import { roster } from '../fixtures/ids.ts';
 
 export const domain: SigningDomain = {

@@ -1,5 +1,5 @@
 /** Sets of proofs and view changes, for four replicas. */
-import type { Signed } from '#protocols/kit/signatures/signed.ts';
+import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import type { ViewChange } from '#protocols/pbft/messages.ts';
 import { settingOf } from '#protocols/pbft/setting.ts';
 import { r, roster } from '../fixtures/ids.ts';

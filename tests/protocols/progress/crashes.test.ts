@@ -1,9 +1,9 @@
 /** After a crash, nobody waits longer than the protocol needs. */
 import { describe, expect, test } from 'vitest';
-import { lyingDisk } from '#protocols/contract/disk-fault.ts';
-import type { PaceChoice } from '#protocols/contract/timing.ts';
+import { lyingDisk } from '#protocols/shared/contract/disk-fault.ts';
+import type { PaceChoice } from '#protocols/shared/contract/timing.ts';
 import { seatsEnough } from '#protocols/registry.ts';
-import type { ClientCall } from '#lib/simulator/clients.ts';
+import type { ClientCall } from '#runtime/simulator/clients.ts';
 import { harnessOf, sampled, withLog } from '../fixtures/harnesses.ts';
 import { forCrashes, Room, upTo } from './room.ts';
 import { size } from '../../setup/size.ts';

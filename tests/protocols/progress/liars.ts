@@ -1,6 +1,6 @@
 /** Lies that need to know nothing about a protocol's messages. */
 import * as v from 'valibot';
-import type { Effect } from '#protocols/contract/replica.ts';
+import type { Effect } from '#protocols/shared/contract/replica.ts';
 import type { AnyProtocol } from '#protocols/registry.ts';
 import { signIn } from '../pbft/statements.ts';
 import { type Liar, upTo } from './room.ts';

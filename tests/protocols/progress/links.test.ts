@@ -1,9 +1,9 @@
 /** Cut and slow links cost time, but leave nobody without service. */
 import { describe, expect, test } from 'vitest';
-import { quietWorld, type ScriptWorld } from '#protocols/checking/schedule.ts';
-import { majority } from '#protocols/contract/quorum.ts';
+import { quietWorld, type ScriptWorld } from '#protocols/shared/checking/schedule.ts';
+import { majority } from '#protocols/shared/contract/quorum.ts';
 import { type ProtocolName, seatsEnough } from '#protocols/registry.ts';
-import { Random } from '#lib/simulator/random.ts';
+import { Random } from '#runtime/simulator/random.ts';
 import { withLog, sampled } from '../fixtures/harnesses.ts';
 import { forCrashes, Room, upTo } from './room.ts';
 import { size } from '../../setup/size.ts';

@@ -1,11 +1,15 @@
 /** A simulated room of any protocol in the registry: links of 10 ms, and one client at each seat. */
-import type { Lie, LiarContext } from '#protocols/checking/behaviour.ts';
-import { quietWorld, type ScriptAction, type ScriptWorld } from '#protocols/checking/schedule.ts';
-import type { Ticks } from '#protocols/contract/replica.ts';
+import type { Lie, LiarContext } from '#protocols/shared/checking/behaviour.ts';
+import {
+  quietWorld,
+  type ScriptAction,
+  type ScriptWorld,
+} from '#protocols/shared/checking/schedule.ts';
+import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
-import type { ClientCall } from '#lib/simulator/clients.ts';
-import type { Transit } from '#lib/simulator/packets.ts';
-import { Simulation, type SimulationOptions } from '#lib/simulator/simulation.ts';
+import type { ClientCall } from '#runtime/simulator/clients.ts';
+import type { Transit } from '#runtime/simulator/packets.ts';
+import { Simulation, type SimulationOptions } from '#runtime/simulator/simulation.ts';
 import { injectInto, must } from '../fixtures/driving.ts';
 import { harnessOf, withLog } from '../fixtures/harnesses.ts';
 import { put } from '../fixtures/ids.ts';

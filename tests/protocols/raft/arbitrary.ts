@@ -1,11 +1,11 @@
 /** Random messages that the schema accepts, honest or not. */
 import fc from 'fast-check';
-import type { ClientQuery, ClientReply, ClientRequest } from '#protocols/contract/client.ts';
-import type { Command } from '#protocols/contract/commands.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import { Service } from '#protocols/contract/service.ts';
-import type { Configuration, LogEntry } from '#protocols/log/log.ts';
-import { logReads } from '#protocols/log/messages.ts';
+import type { ClientQuery, ClientReply, ClientRequest } from '#protocols/shared/contract/client.ts';
+import type { Command } from '#protocols/shared/contract/commands.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { Service } from '#protocols/shared/contract/service.ts';
+import type { Configuration, LogEntry } from '#protocols/shared/log/log.ts';
+import { logReads } from '#protocols/shared/log/messages.ts';
 import type { RaftMessage } from '#protocols/raft/messages.ts';
 import { c, r } from '../fixtures/ids.ts';
 

@@ -1,9 +1,9 @@
 /** The binary form of the frequent messages: decoding returns what was encoded. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { Reader, Writer } from '#protocols/kit/encoding/binary.ts';
-import type { Command } from '#protocols/contract/commands.ts';
-import { limits } from '#protocols/contract/limits.ts';
+import { Reader, Writer } from '#protocols/shared/kit/encoding/binary.ts';
+import type { Command } from '#protocols/shared/contract/commands.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
 import { type AppendEntries, codec, type RaftMessage } from '#protocols/raft/messages.ts';
 import { acknowledge, refuse } from '../fixtures/bench.ts';
 import { c, request } from '../fixtures/ids.ts';

@@ -1,12 +1,12 @@
 /** Messages per decision between distinct replicas, exactly. */
 import { describe, expect, test } from 'vitest';
-import type { ReadMode } from '#protocols/contract/client.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
+import type { ReadMode } from '#protocols/shared/contract/client.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { messagesPer } from '#protocols/raft/summary.ts';
 import { countByKind, inTotal, type Counts } from '../fixtures/counts.ts';
 import type { RaftMessage } from '#protocols/raft/messages.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import { profiles } from '#protocols/contract/timing.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { profiles } from '#protocols/shared/contract/timing.ts';
 import { c, r, request } from '../fixtures/ids.ts';
 import { delays, RaftWorld, still, writes, type RaftEvent } from '../fixtures/raft-world.ts';
 import { size } from '../../setup/size.ts';

@@ -1,7 +1,7 @@
-/** A disk that lost what was written to it (RS36). For the whole cluster see tests/simulator/newcomers.test.ts. */
+/** A disk that lost what was written to it (RS36). For the whole cluster see tests/runtime/simulator/newcomers.test.ts. */
 import { describe, expect, test } from 'vitest';
-import type { Json } from '#protocols/contract/replica.ts';
-import { logKey } from '#protocols/log/durable.ts';
+import type { Json } from '#protocols/shared/contract/replica.ts';
+import { logKey } from '#protocols/shared/log/durable.ts';
 import { append, ask, Bench, entry, sentTo } from '../fixtures/bench.ts';
 import { r } from '../fixtures/ids.ts';
 

@@ -1,7 +1,7 @@
 /** PreVote, CheckQuorum and stickiness (R23 to R26): a replica with a bad link or a wrong term disturbs no other. */
 import { describe, expect, test } from 'vitest';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { profiles } from '#protocols/contract/timing.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { profiles } from '#protocols/shared/contract/timing.ts';
 import * as honest from '#protocols/raft/rules.ts';
 import { delays, RaftWorld } from '../fixtures/raft-world.ts';
 import { size } from '../../setup/size.ts';

@@ -56,7 +56,7 @@ test('the table of classic mistakes names every planted bug once, and no other',
 });
 
 test('every function, type and file that the guide for readers names exists', () => {
-  const files = ['protocols/raft/', 'protocols/log/'].flatMap((area) =>
+  const files = ['protocols/raft/', 'protocols/shared/log/'].flatMap((area) =>
     namesIn(area)
       .filter((name) => name.endsWith('.ts'))
       .map((name) => area + name),

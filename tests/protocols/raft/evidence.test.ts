@@ -1,7 +1,7 @@
 /** [E16] Evidence that would convict a replica of Raft, if its messages were signed. */
 import { describe, expect, test } from 'vitest';
-import { prove, type VerificationContext } from '#protocols/kit/evidence/evidence.ts';
-import type { Signed } from '#protocols/kit/signatures/signed.ts';
+import { prove, type VerificationContext } from '#protocols/shared/kit/evidence/evidence.ts';
+import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import {
   doubleVoteOrEntry,
   type RaftStatement,

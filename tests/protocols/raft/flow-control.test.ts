@@ -1,7 +1,7 @@
 /** How much a leader sends before an answer arrives (R21). */
 import { describe, expect, test } from 'vitest';
-import { limits } from '#protocols/contract/limits.ts';
-import { lastIndexOf } from '#protocols/log/log.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { lastIndexOf } from '#protocols/shared/log/log.ts';
 import { acknowledge, appendTo, Bench, progressOf, refuse, sentTo } from '../fixtures/bench.ts';
 import { r } from '../fixtures/ids.ts';
 import { nonEmpty } from '../../setup/present.ts';

@@ -1,15 +1,15 @@
 /** Checks of a message's sender, age and content that no scenario shows, and what a replica reports about them. */
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import type { Json } from '#protocols/contract/replica.ts';
-import { Service } from '#protocols/contract/service.ts';
-import { compacting } from '#protocols/log/testing.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Json } from '#protocols/shared/contract/replica.ts';
+import { Service } from '#protocols/shared/contract/service.ts';
+import { compacting } from '#protocols/shared/log/testing.ts';
 import { type InstallSnapshot, messageSchema, type RaftMessage } from '#protocols/raft/messages.ts';
 import * as rules from '#protocols/raft/rules.ts';
 import { configurationOf, type RaftEffect } from '#protocols/raft/state.ts';
-import { applyWrites } from '#lib/host/storage.ts';
+import { applyWrites } from '#runtime/host/storage.ts';
 import {
   acknowledge,
   append,

@@ -1,8 +1,8 @@
 /** Joint consensus (dissertation §4.3): changes of several voters at once. */
 import { describe, expect, test } from 'vitest';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { ScriptWorld } from '#protocols/checking/schedule.ts';
-import type { LogEntry } from '#protocols/log/log.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { ScriptWorld } from '#protocols/shared/checking/schedule.ts';
+import type { LogEntry } from '#protocols/shared/log/log.ts';
 import { configurationOf } from '#protocols/raft/state.ts';
 import * as rules from '#protocols/raft/rules.ts';
 import { acknowledge, Bench, notesOf, sentTo, vote } from '../fixtures/bench.ts';

@@ -1,8 +1,8 @@
 /** A follower lacks entries that it has acknowledged (R42). */
 import { expect, test } from 'vitest';
-import { quietWorld } from '#protocols/checking/schedule.ts';
+import { quietWorld } from '#protocols/shared/checking/schedule.ts';
 import { raftHarness } from '#protocols/raft/testing/index.ts';
-import { Simulation } from '#lib/simulator/simulation.ts';
+import { Simulation } from '#runtime/simulator/simulation.ts';
 import { acknowledge, appendTo, notesOf, progressOf, refuse } from '../fixtures/bench.ts';
 import { injectInto, runUntil } from '../fixtures/driving.ts';
 import { put, r } from '../fixtures/ids.ts';

@@ -1,6 +1,6 @@
 /** Clusters whose membership changes, one voter at a time (dissertation §4.1, §4.2). */
 import { describe, expect, test } from 'vitest';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import * as rules from '#protocols/raft/rules.ts';
 import { configurationOf } from '#protocols/raft/state.ts';
 import { r, roster } from '../fixtures/ids.ts';

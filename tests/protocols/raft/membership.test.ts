@@ -1,8 +1,8 @@
 /** Membership changes of one voter (dissertation §4.1, §4.2), and rules for every change. */
 import { describe, expect, test } from 'vitest';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { profiles } from '#protocols/contract/timing.ts';
-import type { LogEntry } from '#protocols/log/log.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { profiles } from '#protocols/shared/contract/timing.ts';
+import type { LogEntry } from '#protocols/shared/log/log.ts';
 import type { AppendEntries } from '#protocols/raft/messages.ts';
 import { configurationOf } from '#protocols/raft/state.ts';
 import { quorumsIntersect } from '#protocols/raft/voters.ts';

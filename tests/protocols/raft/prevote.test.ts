@@ -1,6 +1,6 @@
 /** PreVote, CheckQuorum and leader stickiness: the three go together (R23 to R26). */
 import { describe, expect, test } from 'vitest';
-import { profiles } from '#protocols/contract/timing.ts';
+import { profiles } from '#protocols/shared/contract/timing.ts';
 import {
   acknowledge,
   append,

@@ -1,6 +1,6 @@
 /** Storms with invariants, membership changes and all read modes; then liveness once the faults are healed. */
 import { describe, expect, test } from 'vitest';
-import { lastIndexOf, lastPositionOf } from '#protocols/log/log.ts';
+import { lastIndexOf, lastPositionOf } from '#protocols/shared/log/log.ts';
 import { storm } from '../fixtures/storm.ts';
 import { size } from '../../setup/size.ts';
 import { nonEmpty } from '../../setup/present.ts';

@@ -1,6 +1,6 @@
 /** Reads without the log (dissertation §6.4; R36 to R40). */
 import { describe, expect, test } from 'vitest';
-import { limits } from '#protocols/contract/limits.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
 import * as honest from '#protocols/raft/rules.ts';
 import { acknowledge, append, Bench, notesOf, refuse, sentTo, types } from '../fixtures/bench.ts';
 import { c, r } from '../fixtures/ids.ts';

@@ -1,9 +1,9 @@
 /** What a replica may claim after crashes, disk faults and sleep (K2 to K5, K13). */
 import { describe, expect, test } from 'vitest';
-import type { Json } from '#protocols/contract/replica.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import { Service } from '#protocols/contract/service.ts';
-import { profiles, timingProblem } from '#protocols/contract/timing.ts';
+import type { Json } from '#protocols/shared/contract/replica.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { Service } from '#protocols/shared/contract/service.ts';
+import { profiles, timingProblem } from '#protocols/shared/contract/timing.ts';
 import { raft } from '#protocols/raft/protocol.ts';
 import {
   acknowledge,

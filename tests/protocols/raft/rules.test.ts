@@ -1,8 +1,8 @@
 /** Without one of the rules, the checkers must find the violation that it prevents. */
 import { expect, test } from 'vitest';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { majority } from '#protocols/contract/quorum.ts';
-import { type Configuration, lastIndexOf } from '#protocols/log/log.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { majority } from '#protocols/shared/contract/quorum.ts';
+import { type Configuration, lastIndexOf } from '#protocols/shared/log/log.ts';
 import * as honest from '#protocols/raft/rules.ts';
 import { Violated } from '../fixtures/driving.ts';
 import { storm } from '../fixtures/storm.ts';

@@ -1,11 +1,11 @@
 /** Own snapshots, log compaction, and clusters that need both (§7, dissertation chapter 5). */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { applyWrites } from '#lib/host/storage.ts';
-import type { Json } from '#protocols/contract/replica.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import { lastIndexOf } from '#protocols/log/log.ts';
-import { compacting } from '#protocols/log/testing.ts';
+import { applyWrites } from '#runtime/host/storage.ts';
+import type { Json } from '#protocols/shared/contract/replica.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { lastIndexOf } from '#protocols/shared/log/log.ts';
+import { compacting } from '#protocols/shared/log/testing.ts';
 import type { RaftState } from '#protocols/raft/state.ts';
 import * as rules from '#protocols/raft/rules.ts';
 import { append, Bench, notesOf } from '../fixtures/bench.ts';

@@ -1,6 +1,6 @@
 /** What screens show of a Raft replica, of its messages, and of their purposes. */
 import { describe, expect, test } from 'vitest';
-import type { OperatorRequest } from '#protocols/contract/replica.ts';
+import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
 import type { RaftNote } from '#protocols/raft/events.ts';
 import type { RaftMessage } from '#protocols/raft/messages.ts';
 import { raft } from '#protocols/raft/protocol.ts';

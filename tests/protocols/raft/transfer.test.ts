@@ -1,6 +1,6 @@
 /** Leadership transfer (dissertation §3.10; RS19). */
 import { describe, expect, test } from 'vitest';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { RaftMessage } from '#protocols/raft/messages.ts';
 import {
   acknowledge,

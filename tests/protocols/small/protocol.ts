@@ -12,18 +12,28 @@ import {
   clientRequestSchema,
   integerSchema,
   isQuery,
-} from '#protocols/contract/client.ts';
-import { epochEnded, event, eventTable, number, type NoteOf } from '#protocols/contract/events.ts';
-import type { Guide } from '#protocols/contract/guide.ts';
-import { harnessOf } from '#protocols/checking/harness.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import type { Protocol, ReplicaContext } from '#protocols/contract/protocol.ts';
-import { isMajority, majority } from '#protocols/contract/quorum.ts';
-import type { Effect, Event, Json, Replica } from '#protocols/contract/replica.ts';
-import { logTailMax, type ReplicaSummary, summarizeBatch } from '#protocols/contract/summary.ts';
-import { crashTerms } from '#protocols/contract/terms.ts';
-import { type Answered, answersTimer, mayGive } from '#protocols/kit/answers.ts';
+} from '#protocols/shared/contract/client.ts';
+import {
+  epochEnded,
+  event,
+  eventTable,
+  number,
+  type NoteOf,
+} from '#protocols/shared/contract/events.ts';
+import type { Guide } from '#protocols/shared/contract/guide.ts';
+import { harnessOf } from '#protocols/shared/checking/harness.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Protocol, ReplicaContext } from '#protocols/shared/contract/protocol.ts';
+import { isMajority, majority } from '#protocols/shared/contract/quorum.ts';
+import type { Effect, Event, Json, Replica } from '#protocols/shared/contract/replica.ts';
+import {
+  logTailMax,
+  type ReplicaSummary,
+  summarizeBatch,
+} from '#protocols/shared/contract/summary.ts';
+import { crashTerms } from '#protocols/shared/contract/terms.ts';
+import { type Answered, answersTimer, mayGive } from '#protocols/shared/kit/answers.ts';
 
 const voteSchema = v.strictObject({
   slot: integerSchema,

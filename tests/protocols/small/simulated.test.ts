@@ -1,7 +1,7 @@
 /** A protocol added to the registry by one line runs in the simulator like all others. */
 import { expect, test } from 'vitest';
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
-import { runSeed, type Mode } from '#lib/simulator/run.ts';
+import { runSeed, type Mode } from '#runtime/simulator/run.ts';
 import { size } from '../../setup/size.ts';
 
 const harness = await protocolNamed('small' as ProtocolName).harness();

@@ -1,8 +1,8 @@
 /** Statements of Tendermint for tests, and one replica of four that is fed with them by hand. */
 import * as v from 'valibot';
-import type { Event, Json } from '#protocols/contract/replica.ts';
-import type { Batch } from '#protocols/kit/requests/signed-batch.ts';
-import { digestOf } from '#protocols/slots/messages.ts';
+import type { Event, Json } from '#protocols/shared/contract/replica.ts';
+import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
+import { digestOf } from '#protocols/shared/slots/messages.ts';
 import { tendermintEvents, type TendermintNote } from '#protocols/tendermint/events.ts';
 import type {
   Precommit,

@@ -1,9 +1,9 @@
 /** TM14, TM19: when a replica asks, what it is given, and what it keeps over a restart. It is replica 3 of four. */
 import { describe, expect, test } from 'vitest';
-import { limits } from '#protocols/contract/limits.ts';
-import { bytesOfBatch } from '#protocols/kit/requests/signed-batch.ts';
-import { statementBytesMax } from '#protocols/slots/setting.ts';
-import { digestOf } from '#protocols/slots/messages.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { bytesOfBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
+import { statementBytesMax } from '#protocols/shared/slots/setting.ts';
+import { digestOf } from '#protocols/shared/slots/messages.ts';
 import type { TendermintMessage } from '#protocols/tendermint/messages.ts';
 import type { TendermintEffect } from '#protocols/tendermint/state.ts';
 import { put, r } from '../fixtures/ids.ts';

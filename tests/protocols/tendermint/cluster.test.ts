@@ -1,17 +1,17 @@
 /** Whole clusters in the simulator: counts, silence, faults and lies. */
 import { describe, expect, test } from 'vitest';
-import type { AnyHarness } from '#protocols/checking/harness.ts';
-import { quietWorld, type Script, type ScriptStep } from '#protocols/checking/schedule.ts';
+import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
+import { quietWorld, type Script, type ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import type { TendermintMessage } from '#protocols/tendermint/messages.ts';
 import type { TendermintNote } from '#protocols/tendermint/events.ts';
 import { messagesPer } from '#protocols/tendermint/summary.ts';
 import { tendermintHarness } from '#protocols/tendermint/testing/index.ts';
 import { Adversary, findLivelock } from '#protocols/tendermint/testing/livelock.ts';
-import { playbackOf } from '#lib/simulator/scripts/playback.ts';
-import { runSeed } from '#lib/simulator/run.ts';
+import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
+import { runSeed } from '#runtime/simulator/run.ts';
 import { countByKind, inTotal } from '../fixtures/counts.ts';
 import { put } from '../fixtures/ids.ts';
-import { playLies } from '../../simulator/runs.ts';
+import { playLies } from '../../runtime/simulator/runs.ts';
 import { present } from '../../setup/present.ts';
 import { isFullSize } from '../../setup/size.ts';
 

@@ -1,9 +1,9 @@
 /** What convicts a replica of Tendermint, what never does, and who is named after a fork. */
 import { describe, expect, test } from 'vitest';
-import { shortDigest } from '#protocols/kit/encoding/digest.ts';
-import { evidenceProblem } from '#protocols/kit/evidence/evidence.ts';
-import type { Signed } from '#protocols/kit/signatures/signed.ts';
-import { digestOf } from '#protocols/slots/messages.ts';
+import { shortDigest } from '#protocols/shared/kit/encoding/digest.ts';
+import { evidenceProblem } from '#protocols/shared/kit/evidence/evidence.ts';
+import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
+import { digestOf } from '#protocols/shared/slots/messages.ts';
 import { tendermintAccountability as rules } from '#protocols/tendermint/evidence.ts';
 import type { Prevote, TendermintStatement } from '#protocols/tendermint/messages.ts';
 import { r } from '../fixtures/ids.ts';

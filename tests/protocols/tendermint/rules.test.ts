@@ -1,6 +1,6 @@
 /** One replica of four, rule by rule. It is replica 3, which proposes in round 3 of height 1, unless a test says otherwise. */
 import { describe, expect, test } from 'vitest';
-import { digestOf } from '#protocols/slots/messages.ts';
+import { digestOf } from '#protocols/shared/slots/messages.ts';
 import { maySign, proposerOf } from '#protocols/tendermint/rules.ts';
 import { relevanceOf } from '#protocols/tendermint/votes.ts';
 import { r, roster } from '../fixtures/ids.ts';

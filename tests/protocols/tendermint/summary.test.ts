@@ -1,9 +1,9 @@
 /** What screens get to see of a Tendermint replica, of its messages and of its statements. */
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { logTailMax } from '#protocols/contract/summary.ts';
-import { shortDigest } from '#protocols/kit/encoding/digest.ts';
-import { digestOf } from '#protocols/slots/messages.ts';
+import { logTailMax } from '#protocols/shared/contract/summary.ts';
+import { shortDigest } from '#protocols/shared/kit/encoding/digest.ts';
+import { digestOf } from '#protocols/shared/slots/messages.ts';
 import type { TendermintNote } from '#protocols/tendermint/events.ts';
 import { tendermintAccountability as accountability } from '#protocols/tendermint/evidence.ts';
 import type { TendermintMessage } from '#protocols/tendermint/messages.ts';

@@ -1,9 +1,9 @@
 /** The guards on proposals, votes, proofs and timers. The replica is replica 3 of four, unless a test says otherwise. */
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { limits } from '#protocols/contract/limits.ts';
-import { profiles } from '#protocols/contract/timing.ts';
-import { digestOf } from '#protocols/slots/messages.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { profiles } from '#protocols/shared/contract/timing.ts';
+import { digestOf } from '#protocols/shared/slots/messages.ts';
 import type { Prevote, TendermintMessage } from '#protocols/tendermint/messages.ts';
 import { tendermint } from '#protocols/tendermint/protocol.ts';
 import {

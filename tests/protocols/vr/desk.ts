@@ -1,5 +1,5 @@
 /** One VR replica fed by hand, and the messages that it gets. The timing is `fast`. */
-import type { CatchUpPart } from '#protocols/log/catching-up.ts';
+import type { CatchUpPart } from '#protocols/shared/log/catching-up.ts';
 import type { VrNote } from '#protocols/vr/events.ts';
 import type { Message, VrMessage } from '#protocols/vr/messages.ts';
 import { vr } from '#protocols/vr/protocol.ts';

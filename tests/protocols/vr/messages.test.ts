@@ -1,7 +1,7 @@
 /** The messages of VR on the wire, and what screens are told of messages and replicas. */
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { limits } from '#protocols/contract/limits.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
 import { turnOf, type VrNote } from '#protocols/vr/events.ts';
 import { codec, type VrMessage } from '#protocols/vr/messages.ts';
 import { vr } from '#protocols/vr/protocol.ts';

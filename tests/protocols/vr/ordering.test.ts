@@ -1,7 +1,7 @@
 /** The normal case of VR, one replica at a time. */
 import { describe, expect, test } from 'vitest';
-import { limits } from '#protocols/contract/limits.ts';
-import { logKey } from '#protocols/log/durable.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { logKey } from '#protocols/shared/log/durable.ts';
 import { c, put, r, request } from '../fixtures/ids.ts';
 import { part } from '../fixtures/log-desk.ts';
 import {

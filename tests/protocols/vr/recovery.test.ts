@@ -1,6 +1,6 @@
 /** Starts, restarts and sleeps of one VR replica, with and without a disk. */
 import { describe, expect, test } from 'vitest';
-import type { Json } from '#protocols/contract/replica.ts';
+import type { Json } from '#protocols/shared/contract/replica.ts';
 import { r, request } from '../fixtures/ids.ts';
 import { logOnDisk, part } from '../fixtures/log-desk.ts';
 import {

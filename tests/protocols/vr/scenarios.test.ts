@@ -1,15 +1,15 @@
 /** The scenarios and rules of VR's README, in the simulator. It checks the invariants after every step. */
 import { describe, expect, test } from 'vitest';
-import type { ScriptAction, Script } from '#protocols/checking/schedule.ts';
-import { limits } from '#protocols/contract/limits.ts';
-import { putValueOf } from '#lib/ui/model/batch-text.ts';
-import { Service } from '#protocols/contract/service.ts';
-import { profiles } from '#protocols/contract/timing.ts';
+import type { ScriptAction, Script } from '#protocols/shared/checking/schedule.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { putValueOf } from '#ui/cluster/model/batch-text.ts';
+import { Service } from '#protocols/shared/contract/service.ts';
+import { profiles } from '#protocols/shared/contract/timing.ts';
 import { ClusterWorld, type WorldOptions } from '../fixtures/cluster-world.ts';
 import { countByKind } from '../fixtures/counts.ts';
 import { injectInto } from '../fixtures/driving.ts';
 import { put, r } from '../fixtures/ids.ts';
-import { lastIndexOf } from '#protocols/log/log.ts';
+import { lastIndexOf } from '#protocols/shared/log/log.ts';
 import type { VrNote } from '#protocols/vr/events.ts';
 import type { VrMessage } from '#protocols/vr/messages.ts';
 import { vr } from '#protocols/vr/protocol.ts';

@@ -1,8 +1,8 @@
 /** VR with a lost write and with liars; and its README against the code. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import type { ScriptAction } from '#protocols/checking/schedule.ts';
-import { runScript } from '#lib/simulator/run.ts';
+import type { ScriptAction } from '#protocols/shared/checking/schedule.ts';
+import { runScript } from '#runtime/simulator/run.ts';
 import { harnessOf } from '../fixtures/harnesses.ts';
 import {
   crash,
@@ -15,7 +15,7 @@ import {
   write,
 } from '#protocols/vr/testing/schedules.ts';
 import { nonEmpty } from '../../setup/present.ts';
-import { playLies } from '../../simulator/runs.ts';
+import { playLies } from '../../runtime/simulator/runs.ts';
 
 const harness = harnessOf('vr');
 

@@ -1,8 +1,8 @@
 /** View changes and state transfer of VR, one replica at a time. */
 import { describe, expect, test } from 'vitest';
-import { limits } from '#protocols/contract/limits.ts';
-import type { OperatorRequest } from '#protocols/contract/replica.ts';
-import { logKey } from '#protocols/log/durable.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
+import { logKey } from '#protocols/shared/log/durable.ts';
 import { LogDesk, part, snapshotPart } from '../fixtures/log-desk.ts';
 import { vr } from '#protocols/vr/protocol.ts';
 import { vrHarness } from '#protocols/vr/testing/index.ts';

@@ -1,5 +1,5 @@
 /** One Zab replica fed by hand, and the messages that it gets. The timing is `fast`. */
-import type { CatchUpPart } from '#protocols/log/catching-up.ts';
+import type { CatchUpPart } from '#protocols/shared/log/catching-up.ts';
 import type { ZabNote } from '#protocols/zab/events.ts';
 import type { History, ZabMessage } from '#protocols/zab/messages.ts';
 import { zab } from '#protocols/zab/protocol.ts';

@@ -1,7 +1,7 @@
 /** Phase 0 of Zab, and the start of a replica, one replica at a time. */
 import { describe, expect, test } from 'vitest';
-import { limits } from '#protocols/contract/limits.ts';
-import type { Json } from '#protocols/contract/replica.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Json } from '#protocols/shared/contract/replica.ts';
 import { r, request } from '../fixtures/ids.ts';
 import { logOnDisk } from '../fixtures/log-desk.ts';
 import {

@@ -1,7 +1,7 @@
 /** Phases 1 to 3 of Zab, one replica at a time. */
 import { describe, expect, test } from 'vitest';
-import { limits } from '#protocols/contract/limits.ts';
-import { logKey } from '#protocols/log/durable.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { logKey } from '#protocols/shared/log/durable.ts';
 import { put, r, request } from '../fixtures/ids.ts';
 import { part, snapshotPart } from '../fixtures/log-desk.ts';
 import {

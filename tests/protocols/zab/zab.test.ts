@@ -1,17 +1,17 @@
 /** Zab in the simulator: its scenarios, its message counts and its lies. */
 import { describe, expect, test } from 'vitest';
-import { stepsAt, type Script } from '#protocols/checking/schedule.ts';
-import { profiles } from '#protocols/contract/timing.ts';
+import { stepsAt, type Script } from '#protocols/shared/checking/schedule.ts';
+import { profiles } from '#protocols/shared/contract/timing.ts';
 import { zabHarness } from '#protocols/zab/testing/index.ts';
 import * as schedules from '#protocols/zab/testing/schedules.ts';
-import { modes, runScript } from '#lib/simulator/run.ts';
-import { measure } from '#lib/ui/exhibits/comparison/comparison.ts';
-import { faults } from '#lib/ui/exhibits/comparison/faults.ts';
-import { logsOf, played } from '../../ui/alone/played.ts';
+import { modes, runScript } from '#runtime/simulator/run.ts';
+import { measure } from '#features/reference/exhibits/comparison/comparison.ts';
+import { faults } from '#features/reference/exhibits/comparison/faults.ts';
+import { logsOf, played } from '../../ui/screens/alone/played.ts';
 import { ClusterWorld } from '../fixtures/cluster-world.ts';
 import { harnessOf } from '../fixtures/harnesses.ts';
 import { r } from '../fixtures/ids.ts';
-import { playLies, safeRuns } from '../../simulator/runs.ts';
+import { playLies, safeRuns } from '../../runtime/simulator/runs.ts';
 
 const harness = harnessOf('zab');
 const { byHand, crash, deliver, deliverAll, dropAll, restart, ring, write } = schedules;

@@ -1,6 +1,6 @@
 import { onTestFinished, test } from 'vitest';
-import { browserMember } from '#lib/platform/browser-member.ts';
-import { openPage } from '../../room/pages.ts';
+import { browserMember } from '#runtime/platform/browser-member.ts';
+import { openPage } from '../../runtime/room/pages.ts';
 import type * as memberPage from './member-page.ts';
 import { platformSuite } from './platform-suite.ts';
 import type { Rig } from './rig.ts';

@@ -1,8 +1,8 @@
 /** The contract of signatures, shared secrets and randomness. noble is the reference. */
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { expect } from 'vitest';
-import { pairSecret } from '#lib/host/crypto/pair-secret.ts';
-import { createIdentity } from '#lib/room/seats/identity.ts';
+import { pairSecret } from '#runtime/host/crypto/pair-secret.ts';
+import { createIdentity } from '#runtime/room/seats/identity.ts';
 import { present } from '../../setup/present.ts';
 import { range, type RigTest } from './rig.ts';
 

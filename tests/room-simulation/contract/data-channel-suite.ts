@@ -1,7 +1,7 @@
 /** The contract of data channels. The test carries their offers and answers. */
 import { expect } from 'vitest';
-import type { Attempt, AttemptOptions } from '#lib/mesh/webrtc/attempt.ts';
-import type { MemberPlatform } from '#lib/platform/platform.ts';
+import type { Attempt, AttemptOptions } from '#runtime/mesh/webrtc/attempt.ts';
+import type { MemberPlatform } from '#runtime/platform/platform.ts';
 import { r } from '../../protocols/fixtures/ids.ts';
 import { present } from '../../setup/present.ts';
 import { quietMs, range, until, type Rig, type RigTest } from './rig.ts';

@@ -1,6 +1,6 @@
 /** Faults that a test cannot cause in Chromium. These tests show that they really happen in the simulation. */
 import { describe, expect } from 'vitest';
-import { delay } from '#lib/tab/clock.ts';
+import { delay } from '#runtime/tab/clock.ts';
 import { present } from '../../setup/present.ts';
 import { connect, dial } from './data-channel-suite.ts';
 import { createSeat } from './indexed-db-suite.ts';

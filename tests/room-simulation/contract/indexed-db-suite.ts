@@ -1,10 +1,10 @@
 /** The contract of IndexedDB, as seats use it. */
 import { expect } from 'vitest';
-import type { MemberId } from '#protocols/contract/ids.ts';
-import type { Platform } from '#lib/platform/platform.ts';
-import { createIdentity } from '#lib/room/seats/identity.ts';
-import { SeatConnection } from '#lib/tab/storage/seat-connection.ts';
-import { deleteSeatDb, openSeatDb, reportedSeats } from '#lib/tab/storage/seat-db.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { Platform } from '#runtime/platform/platform.ts';
+import { createIdentity } from '#runtime/room/seats/identity.ts';
+import { SeatConnection } from '#runtime/tab/storage/seat-connection.ts';
+import { deleteSeatDb, openSeatDb, reportedSeats } from '#runtime/tab/storage/seat-db.ts';
 import { until, type RigTest } from './rig.ts';
 
 export interface TestSeat {

@@ -10,8 +10,8 @@ import {
   type ToServer,
   type ToTab,
 } from '#signaling/rules/messages.ts';
-import type { MemberPlatform, Socket } from '#lib/platform/platform.ts';
-import { createIdentity, type Identity } from '#lib/room/seats/identity.ts';
+import type { MemberPlatform, Socket } from '#runtime/platform/platform.ts';
+import { createIdentity, type Identity } from '#runtime/room/seats/identity.ts';
 import { present } from '../../setup/present.ts';
 import { quietMs, range, until, type Rig, type RigTest } from './rig.ts';
 

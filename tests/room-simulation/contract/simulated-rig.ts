@@ -1,6 +1,6 @@
 /** Runs a test in a simulated world of its own. */
 import { expect, inject, test } from 'vitest';
-import type { MemberPlatform } from '#lib/platform/platform.ts';
+import type { MemberPlatform } from '#runtime/platform/platform.ts';
 import type { DeviceTraits } from '../world/device.ts';
 import { Page, type PageHost } from '../world/page.ts';
 import { World } from '../world/world.ts';

@@ -1,11 +1,11 @@
 /** The contract of timers, ports and workers. */
 import { expect } from 'vitest';
-import type { HistoryOperation } from '#protocols/checking/linearizability/index.ts';
-import { clientId } from '#protocols/contract/ids.ts';
-import { profiles } from '#protocols/contract/timing.ts';
-import { judge, type FromJudge } from '#lib/tab/client/judge.ts';
-import { delay, WorkerClock } from '#lib/tab/clock.ts';
-import type { EpochSetting, ToClient } from '#lib/tab/worker-messages.ts';
+import type { HistoryOperation } from '#protocols/shared/checking/linearizability/index.ts';
+import { clientId } from '#protocols/shared/contract/ids.ts';
+import { profiles } from '#protocols/shared/contract/timing.ts';
+import { judge, type FromJudge } from '#runtime/tab/client/judge.ts';
+import { delay, WorkerClock } from '#runtime/tab/clock.ts';
+import type { EpochSetting, ToClient } from '#runtime/tab/worker-messages.ts';
 import { r } from '../../protocols/fixtures/ids.ts';
 import { inboxOf, quietMs, range, until, type RigTest } from './rig.ts';
 

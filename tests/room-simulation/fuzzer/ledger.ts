@@ -1,8 +1,8 @@
 /** What the fuzzer remembers of a run: what people were promised, and who has left the protocol's fault model. */
-import type { MemberId } from '#protocols/contract/ids.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { protocolNamed } from '#protocols/registry.ts';
-import { genesisDigest, type Genesis } from '#lib/room/epoch/genesis.ts';
-import type { RoomSession } from '#lib/room/session.ts';
+import { genesisDigest, type Genesis } from '#runtime/room/epoch/genesis.ts';
+import type { RoomSession } from '#runtime/room/session.ts';
 import { keyOf, RoomFailure, type Classroom } from '../classroom.ts';
 import type { Person } from '../person.ts';
 

@@ -1,6 +1,6 @@
 /** What all screens of a room must agree on, as texts. */
-import { hiddenText } from '#lib/ui/model/foreign/filter.ts';
-import type { RoomView } from '#lib/ui/room/view.ts';
+import { hiddenText } from '#ui/cluster/model/foreign/filter.ts';
+import type { RoomView } from '#ui/screens/room/view.ts';
 
 export interface Picture {
   readonly epoch: string;

@@ -5,8 +5,8 @@ import {
   seatsEnough,
   type RoomProtocolName,
 } from '#protocols/registry.ts';
-import { Random } from '#lib/simulator/random.ts';
-import { isSame } from '#protocols/kit/same.ts';
+import { Random } from '#runtime/simulator/random.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
 import { BadArguments } from '#cli/command.ts';
 import { integer, oneOf } from '#cli/command-line.ts';
 import { personNames, type RoomSetup } from '../classroom.ts';

@@ -1,5 +1,5 @@
 /** Plays one room: opens it, lets its people act, ends the faults, and checks its promises. */
-import { Random } from '#lib/simulator/random.ts';
+import { Random } from '#runtime/simulator/random.ts';
 import { Classroom, RoomFailure } from '../classroom.ts';
 import type { Person } from '../person.ts';
 import { acts } from './acts/index.ts';

@@ -1,5 +1,5 @@
 /** States that only some runs reach. A campaign counts them, so that the fuzzer cannot grow shallow unnoticed. */
-import type { PageProblem } from '#lib/ui/app/place.ts';
+import type { PageProblem } from '#app/shell/place.ts';
 import type { Person } from '../person.ts';
 
 const sees =

@@ -1,7 +1,7 @@
 /** The faults end, people undo what they have pressed, and the room must come back by itself. */
 import { protocolNamed } from '#protocols/registry.ts';
-import type { RoomSession } from '#lib/room/session.ts';
-import { hiddenText } from '#lib/ui/model/foreign/filter.ts';
+import type { RoomSession } from '#runtime/room/session.ts';
+import { hiddenText } from '#ui/cluster/model/foreign/filter.ts';
 import { lineOf, put, RoomFailure, type Classroom } from '../classroom.ts';
 import type { Person } from '../person.ts';
 import { propose } from './acts/controls.ts';

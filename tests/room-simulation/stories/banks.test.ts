@@ -1,11 +1,18 @@
 /** Two banks in a room. Ana's screen is the wall. Ben and Dan are in the first bank; Ben and Cleo have the bots. */
 import { render } from 'svelte/server';
 import { describe, expect, test } from 'vitest';
-import { totalOf } from '#lib/banking/board.ts';
-import { atScene, firstGame, recast, sceneIn, scenes, type SceneName } from '#lib/banking/game.ts';
-import PhonePanel from '#lib/ui/banks/PhonePanel.svelte';
-import { sceneWords } from '#lib/ui/banks/rounds.ts';
-import { presenceOf, transferSentence, troubleOf, type Offered } from '#lib/ui/banks/view.ts';
+import { totalOf } from '#features/banks/device/board.ts';
+import {
+  atScene,
+  firstGame,
+  recast,
+  sceneIn,
+  scenes,
+  type SceneName,
+} from '#features/banks/device/game.ts';
+import PhonePanel from '#features/banks/ui/PhonePanel.svelte';
+import { sceneWords } from '#features/banks/ui/rounds.ts';
+import { presenceOf, transferSentence, troubleOf, type Offered } from '#features/banks/ui/view.ts';
 import { present } from '../../setup/present.ts';
 import { isFullSize } from '../../setup/size.ts';
 import type { Classroom } from '../classroom.ts';

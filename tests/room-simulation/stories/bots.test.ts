@@ -1,6 +1,6 @@
 /** Bots in the facilitator's tab hold free seats until people take them over. */
 import { expect, test } from 'vitest';
-import { hereWords } from '#lib/ui/lobby/lobby-words.ts';
+import { hereWords } from '#ui/screens/lobby/lobby-words.ts';
 import { present } from '../../setup/present.ts';
 import type { Person } from '../person.ts';
 import { press, write } from './helpers/actions.ts';

@@ -1,6 +1,6 @@
 /** Careless combinations: a reload in the middle of an order, and presses that get in each other's way. */
 import { describe, expect, test } from 'vitest';
-import { twoAreLeft } from '#lib/lessons/content/crashes/two-are-left.ts';
+import { twoAreLeft } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
 import { present } from '../../setup/present.ts';
 import type { Classroom } from '../classroom.ts';
 import type { Person } from '../person.ts';

@@ -1,8 +1,8 @@
 /** Tabs are a cluster: they elect a leader, commit, and survive what people do to their own replicas and links. */
 import { expect, test } from 'vitest';
-import { timingOf } from '#protocols/contract/timing.ts';
-import { faultWords } from '#lib/ui/model/link-words.ts';
-import type { SeatView } from '#lib/ui/model/seat.ts';
+import { timingOf } from '#protocols/shared/contract/timing.ts';
+import { faultWords } from '#ui/cluster/model/link-words.ts';
+import type { SeatView } from '#ui/cluster/model/seat.ts';
 import { present } from '../../setup/present.ts';
 import type { Classroom } from '../classroom.ts';
 import type { Person } from '../person.ts';

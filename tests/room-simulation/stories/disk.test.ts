@@ -1,8 +1,8 @@
 /** A disk that lies. No step depends on who leads: with Cleo down, every commit needs Ana and Ben. */
 import { expect, test } from 'vitest';
-import { lyingDisk } from '#protocols/contract/disk-fault.ts';
-import { batchText } from '#lib/ui/model/batch-text.ts';
-import { notStoredAt } from '#lib/ui/stage/log/logs.ts';
+import { lyingDisk } from '#protocols/shared/contract/disk-fault.ts';
+import { batchText } from '#ui/cluster/model/batch-text.ts';
+import { notStoredAt } from '#ui/cluster/stage/log/logs.ts';
 import { present } from '../../setup/present.ts';
 import type { Person } from '../person.ts';
 import { ask, perform, press } from './helpers/actions.ts';

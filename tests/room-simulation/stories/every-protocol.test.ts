@@ -1,8 +1,8 @@
 /** What a room of four must do under every protocol of the registry. A new protocol needs no change here. */
 import { describe, expect, test } from 'vitest';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
-import { isLeading } from '#lib/ui/model/seat.ts';
-import { begunBy } from '#lib/ui/model/instances.ts';
+import { isLeading } from '#ui/cluster/model/seat.ts';
+import { begunBy } from '#ui/cluster/model/instances.ts';
 import { present } from '../../setup/present.ts';
 import { propose } from '../fuzzer/acts/controls.ts';
 import type { Person } from '../person.ts';

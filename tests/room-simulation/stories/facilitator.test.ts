@@ -1,8 +1,8 @@
 /** What the facilitator controls: epochs, time and healing. */
 import { describe, expect, test } from 'vitest';
-import { timingOf } from '#protocols/contract/timing.ts';
-import { stepByHand } from '#lib/ui/controls/hand/hand.ts';
-import { nextEpochSentence } from '#lib/ui/status/words.ts';
+import { timingOf } from '#protocols/shared/contract/timing.ts';
+import { stepByHand } from '#ui/panels/controls/hand/hand.ts';
+import { nextEpochSentence } from '#ui/cluster/status/words.ts';
 import { present } from '../../setup/present.ts';
 import type { Classroom } from '../classroom.ts';
 import type { Person } from '../person.ts';

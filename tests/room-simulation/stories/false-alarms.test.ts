@@ -1,9 +1,9 @@
 /** The bar of a room warns only if a replica is really away, and not while a screen has yet to hear of it. */
 import { expect, test } from 'vitest';
-import { lyingOf, spendingOf } from '#lib/ui/lies/budget.ts';
-import { screenOf } from '#lib/ui/protocols/registry.ts';
-import type { RoomView } from '#lib/ui/room/view.ts';
-import { outlook } from '#lib/ui/status/words.ts';
+import { lyingOf, spendingOf } from '#ui/cluster/lies/budget.ts';
+import { screenOf } from '#ui/cluster/protocols/registry.ts';
+import type { RoomView } from '#ui/screens/room/view.ts';
+import { outlook } from '#ui/cluster/status/words.ts';
 import type { Classroom } from '../classroom.ts';
 import { nextEpoch, press } from './helpers/actions.ts';
 import { viewOf, waitForLeader } from './helpers/screen.ts';

@@ -1,6 +1,6 @@
 /** Faults that the fuzzer has found, or that a real class has met. Each is the shortest story that showed it. */
 import { describe, expect, test } from 'vitest';
-import { slowDisk } from '#protocols/contract/disk-fault.ts';
+import { slowDisk } from '#protocols/shared/contract/disk-fault.ts';
 import { present } from '../../setup/present.ts';
 import type { Classroom } from '../classroom.ts';
 import type { Person } from '../person.ts';

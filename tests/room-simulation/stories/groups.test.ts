@@ -1,6 +1,6 @@
 /** One draw splits a big room into groups. Each is a cluster, and all can be called back. */
 import { expect, test } from 'vitest';
-import { groupWords, hereWords } from '#lib/ui/lobby/lobby-words.ts';
+import { groupWords, hereWords } from '#ui/screens/lobby/lobby-words.ts';
 import { present } from '../../setup/present.ts';
 import type { Classroom } from '../classroom.ts';
 import type { Person } from '../person.ts';

@@ -1,10 +1,10 @@
 /** The path of a guest in the hall. */
 import { expect, test } from 'vitest';
 import { signalingLimits } from '#signaling/rules/messages.ts';
-import { twoAreLeft } from '#lib/lessons/content/crashes/two-are-left.ts';
-import { ownAnswer } from '#lib/lessons/public-view.ts';
-import { troubleWords, writeWords } from '#lib/ui/hall/words.ts';
-import { arrivalsOf } from '#lib/ui/lobby/lobby-words.ts';
+import { twoAreLeft } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
+import { ownAnswer } from '#features/workshop/lessons/public-view.ts';
+import { troubleWords, writeWords } from '#features/workshop/ui/hall/words.ts';
+import { arrivalsOf } from '#ui/screens/lobby/lobby-words.ts';
 import { present } from '../../setup/present.ts';
 import { isFullSize } from '../../setup/size.ts';
 import { identity } from '../../signaling/identity.ts';

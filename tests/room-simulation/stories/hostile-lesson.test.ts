@@ -1,8 +1,8 @@
 /** A guest or a deputy with a console, during a lesson. */
 import { expect, test } from 'vitest';
-import { deadOrSlow } from '#lib/lessons/content/basics/dead-or-slow.ts';
-import { twoAreLeft } from '#lib/lessons/content/crashes/two-are-left.ts';
-import { answerOf, questionOf } from '../../lessons/words.ts';
+import { deadOrSlow } from '#features/workshop/lessons/content/basics/dead-or-slow.ts';
+import { twoAreLeft } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
+import { answerOf, questionOf } from '../../features/workshop/lessons/words.ts';
 import { present } from '../../setup/present.ts';
 import type { Person } from '../person.ts';
 import {

@@ -1,10 +1,10 @@
 /** A guest with a console attacks the room. Bad input is dropped, counted and shown, and the room goes on. */
 import { deflateRawSync } from 'node:zlib';
 import { describe, expect, test, vi } from 'vitest';
-import type { SectionKind } from '#lib/mesh/transport.ts';
-import FloodNote from '#lib/ui/people/FloodNote.svelte';
-import { screenOf } from '#lib/ui/protocols/registry.ts';
-import { leaderSentence } from '#lib/ui/stage/words.ts';
+import type { SectionKind } from '#runtime/mesh/transport.ts';
+import FloodNote from '#ui/panels/people/FloodNote.svelte';
+import { screenOf } from '#ui/cluster/protocols/registry.ts';
+import { leaderSentence } from '#ui/cluster/stage/words.ts';
 import { present } from '../../setup/present.ts';
 import type { Classroom } from '../classroom.ts';
 import type { Person } from '../person.ts';

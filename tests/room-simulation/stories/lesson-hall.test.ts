@@ -1,7 +1,7 @@
 /** Lessons, the remote and the printer in a room with a hall. Ana's screen is the wall. */
 import { expect, test } from 'vitest';
-import type { Agenda } from '#lib/lessons/agenda.ts';
-import { whoseValueWins } from '#lib/lessons/content/crashes/whose-value-wins.ts';
+import type { Agenda } from '#features/workshop/lessons/agenda.ts';
+import { whoseValueWins } from '#features/workshop/lessons/content/crashes/whose-value-wins.ts';
 import { present } from '../../setup/present.ts';
 import type { Classroom } from '../classroom.ts';
 import { Person } from '../person.ts';

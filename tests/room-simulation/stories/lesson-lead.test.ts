@@ -1,11 +1,11 @@
 /** A lecturer's own agenda in a room, led from the wall, with a clicker, or from a phone. */
 import { describe, expect, test } from 'vitest';
-import type { Agenda, AgendaItem } from '#lib/lessons/agenda.ts';
-import { commandRefusals } from '#lib/lessons/commands.ts';
-import { threeOfFive } from '#lib/lessons/content/crashes/three-of-five.ts';
-import { twoAreLeft } from '#lib/lessons/content/crashes/two-are-left.ts';
-import { notesOf } from '#lib/ui/remote/notes.ts';
-import { answerOf, questionOf } from '../../lessons/words.ts';
+import type { Agenda, AgendaItem } from '#features/workshop/lessons/agenda.ts';
+import { commandRefusals } from '#features/workshop/lessons/commands.ts';
+import { threeOfFive } from '#features/workshop/lessons/content/crashes/three-of-five.ts';
+import { twoAreLeft } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
+import { notesOf } from '#features/workshop/ui/remote/notes.ts';
+import { answerOf, questionOf } from '../../features/workshop/lessons/words.ts';
 import { present } from '../../setup/present.ts';
 import type { Classroom } from '../classroom.ts';
 import type { Person } from '../person.ts';

@@ -1,6 +1,6 @@
 /** The time bar: a room's past while the room goes on, on one screen and on all. */
 import { expect, test } from 'vitest';
-import { batchText } from '#lib/ui/model/batch-text.ts';
+import { batchText } from '#ui/cluster/model/batch-text.ts';
 import { present } from '../../setup/present.ts';
 import type { Classroom } from '../classroom.ts';
 import type { Person } from '../person.ts';

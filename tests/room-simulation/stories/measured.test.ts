@@ -1,8 +1,8 @@
 /** What a room measures: its messages beside theory, and its clients' histories. */
 import { describe, expect, test } from 'vitest';
-import { trueClock } from '#protocols/contract/device-clock.ts';
-import { comparedSentence, measuredSentence } from '#lib/ui/measure/meter.ts';
-import { screenOf } from '#lib/ui/protocols/registry.ts';
+import { trueClock } from '#protocols/shared/contract/device-clock.ts';
+import { comparedSentence, measuredSentence } from '#ui/cluster/measure/meter.ts';
+import { screenOf } from '#ui/cluster/protocols/registry.ts';
 import { nonEmpty, present } from '../../setup/present.ts';
 import type { Classroom } from '../classroom.ts';
 import type { Person } from '../person.ts';

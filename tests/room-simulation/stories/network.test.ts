@@ -1,7 +1,7 @@
 /** What a room needs of its server and its network, and what it measures there. */
 import { expect, test } from 'vitest';
-import { timingOf } from '#protocols/contract/timing.ts';
-import { linkVerdictOf, pairsOf, proposedPace, tripText } from '#lib/ui/lobby/link-quality.ts';
+import { timingOf } from '#protocols/shared/contract/timing.ts';
+import { linkVerdictOf, pairsOf, proposedPace, tripText } from '#ui/screens/lobby/link-quality.ts';
 import { present } from '../../setup/present.ts';
 import type { Person } from '../person.ts';
 import { ask, write } from './helpers/actions.ts';

@@ -1,9 +1,9 @@
 /** Students' files in a room: each seat runs its own, and a bad one harms only itself. */
 import { expect, test } from 'vitest';
 import { sampleSource } from '#protocols/own/sample.ts';
-import type { ChosenFile } from '#lib/room/files/seat-file.ts';
-import { breachesOf } from '#lib/ui/protocols/own/breaches.ts';
-import { rightFiles, wrongFiles } from '../../judge/files/index.ts';
+import type { ChosenFile } from '#runtime/room/files/seat-file.ts';
+import { breachesOf } from '#ui/cluster/protocols/own/breaches.ts';
+import { rightFiles, wrongFiles } from '../../features/own-code/judge/files/index.ts';
 import { present } from '../../setup/present.ts';
 import { isFullSize } from '../../setup/size.ts';
 import type { Person } from '../person.ts';

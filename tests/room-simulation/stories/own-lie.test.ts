@@ -1,8 +1,8 @@
 /** A lie that a person has typed, in a running room of PBFT and in its saved run. */
 import { expect, test } from 'vitest';
-import { ownLieId } from '#protocols/checking/behaviour.ts';
-import { failureInWords } from '#protocols/contract/sandbox.ts';
-import { lieOf } from '../../lie/solutions.ts';
+import { ownLieId } from '#protocols/shared/checking/behaviour.ts';
+import { failureInWords } from '#protocols/shared/contract/sandbox.ts';
+import { lieOf } from '../../runtime/lie/solutions.ts';
 import type { Classroom } from '../classroom.ts';
 import type { Person } from '../person.ts';
 import { perform, write } from './helpers/actions.ts';

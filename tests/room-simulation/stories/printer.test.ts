@@ -1,9 +1,9 @@
 /** The printer in a room: the lock, fencing, phones that stop, and watches. It stands in Ana's tab. */
 import { describe, expect, test } from 'vitest';
-import type { WatchEvent } from '#protocols/programs/watch.ts';
-import type { PrinterGuard } from '#lib/printing/messages.ts';
-import { roomView } from '#lib/ui/printer/room-view.ts';
-import { deskSentences, ignoredSentence, paperSentence } from '#lib/ui/printer/view.ts';
+import type { WatchEvent } from '#protocols/shared/programs/watch.ts';
+import type { PrinterGuard } from '#features/printer/device/messages.ts';
+import { roomView } from '#features/printer/ui/room-view.ts';
+import { deskSentences, ignoredSentence, paperSentence } from '#features/printer/ui/view.ts';
 import { present } from '../../setup/present.ts';
 import { isFullSize, size } from '../../setup/size.ts';
 import type { Classroom } from '../classroom.ts';

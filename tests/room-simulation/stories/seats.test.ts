@@ -1,9 +1,9 @@
 /** A seat is a key, a name and a disk. One tab holds it, a reload returns to it, and a wiped disk loses it. */
 import { describe, expect, test } from 'vitest';
-import type { MemberId } from '#protocols/contract/ids.ts';
-import { delay } from '#lib/tab/clock.ts';
-import { deleteSeatDb } from '#lib/tab/storage/seat-db.ts';
-import { notices } from '#lib/ui/kit/words/notices.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { delay } from '#runtime/tab/clock.ts';
+import { deleteSeatDb } from '#runtime/tab/storage/seat-db.ts';
+import { notices } from '#ui/base/kit/words/notices.ts';
 import { nonEmpty, present } from '../../setup/present.ts';
 import type { Classroom } from '../classroom.ts';
 import type { Person } from '../person.ts';

@@ -1,6 +1,6 @@
 /** What the tabs of one browser share: IndexedDB, notes, Web Locks and broadcast channels. */
 import * as fakeIndexedDb from 'fake-indexeddb';
-import type { Locks, Notes, TabChannel } from '#lib/platform/platform.ts';
+import type { Locks, Notes, TabChannel } from '#runtime/platform/platform.ts';
 import type { Device } from './device.ts';
 import type { Thread } from './thread.ts';
 

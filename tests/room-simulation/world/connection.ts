@@ -1,5 +1,5 @@
 /** An ordered, reliable connection between two devices, such as TCP or SCTP. Sockets and data channels are made of it. */
-import type { Random } from '#lib/simulator/random.ts';
+import type { Random } from '#runtime/simulator/random.ts';
 import type { Device } from './device.ts';
 
 /** A packet that did not arrive is sent again after this long, in ms. */

@@ -1,5 +1,5 @@
 /** A phone, a laptop or the server's machine: its clocks, its sleep, and its place in the network. */
-import { Random } from '#lib/simulator/random.ts';
+import { Random } from '#runtime/simulator/random.ts';
 import type { Scheduler } from './scheduler.ts';
 
 /** When every world begins, in ms since 1970. */

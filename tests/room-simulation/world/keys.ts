@@ -1,8 +1,8 @@
 /** Real signatures, made at once by Node. The world knows those that it has made, and need not verify them. */
 import { createPrivateKey, createPublicKey, hash, sign } from 'node:crypto';
 import { ed25519 } from '@noble/curves/ed25519.js';
-import type { Cryptography } from '#lib/host/crypto/cryptography.ts';
-import { pairSecret } from '#lib/host/crypto/pair-secret.ts';
+import type { Cryptography } from '#runtime/host/crypto/cryptography.ts';
+import { pairSecret } from '#runtime/host/crypto/pair-secret.ts';
 import type { Thread } from './thread.ts';
 
 /** RFC 8410 §7, up to the key itself. */

@@ -1,7 +1,7 @@
 /** One load of a page in a simulated browser: the {@link MemberPlatform} that the real code of a room runs on. */
-import type { WebRtc } from '#lib/mesh/webrtc/attempt.ts';
-import type { MemberPlatform, Platform } from '#lib/platform/platform.ts';
-import type { TabEvent } from '#lib/tab/lifecycle.ts';
+import type { WebRtc } from '#runtime/mesh/webrtc/attempt.ts';
+import type { MemberPlatform, Platform } from '#runtime/platform/platform.ts';
+import type { TabEvent } from '#runtime/tab/lifecycle.ts';
 import { notesOf, type Browser } from './browser.ts';
 import type { SocketLink } from './server.ts';
 import { Thread } from './thread.ts';

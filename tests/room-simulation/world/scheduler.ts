@@ -1,6 +1,6 @@
 /** The one virtual clock of a simulated world. It runs one task at a time, and all its microtasks before the next. */
 import { setImmediate as realTurn } from 'node:timers/promises';
-import { EventQueue } from '#lib/simulator/queue.ts';
+import { EventQueue } from '#runtime/simulator/queue.ts';
 
 /** Time that one step of a disk takes, in ms. A write has about four. */
 const diskStepMs = 0.5;

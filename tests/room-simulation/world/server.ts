@@ -7,7 +7,7 @@ import type { Upgrade } from '#signaling/network/sockets.ts';
 import { signalingLimits, signalPath } from '#signaling/rules/messages.ts';
 import type { ServerPlatform } from '#signaling/server/platform.ts';
 import { createSignaling } from '#signaling/server/server.ts';
-import type { Socket, SocketEvents } from '#lib/platform/platform.ts';
+import type { Socket, SocketEvents } from '#runtime/platform/platform.ts';
 import { Connection } from './connection.ts';
 import type { Device } from './device.ts';
 import { Thread } from './thread.ts';

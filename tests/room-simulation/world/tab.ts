@@ -1,13 +1,13 @@
 /** A tab of a simulated browser, with the real {@link App} in its page. It does what the routes and components would do. */
-import { founderIn } from '#lib/ui/addresses/addresses.ts';
-import { leadsToRemote } from '#lib/ui/addresses/room-name.ts';
-import { App } from '#lib/ui/app/app.svelte.ts';
-import * as memberCode from '#lib/ui/app/member-code.ts';
-import type { MemberPlatform } from '#lib/platform/platform.ts';
-import { repeat } from '#lib/tab/clock.ts';
-import type { TabEvent } from '#lib/tab/lifecycle.ts';
-import type { RoomScreen } from '#lib/ui/room/room-screen.svelte.ts';
-import type { RoomView } from '#lib/ui/room/view.ts';
+import { founderIn } from '#ui/base/addresses/addresses.ts';
+import { leadsToRemote } from '#ui/base/addresses/room-name.ts';
+import { App } from '#app/shell/app.svelte.ts';
+import * as memberCode from '#app/shell/member-code.ts';
+import type { MemberPlatform } from '#runtime/platform/platform.ts';
+import { repeat } from '#runtime/tab/clock.ts';
+import type { TabEvent } from '#runtime/tab/lifecycle.ts';
+import type { RoomScreen } from '#app/room/room-screen.svelte.ts';
+import type { RoomView } from '#ui/screens/room/view.ts';
 import type { Browser } from './browser.ts';
 import { Page, type PageHost } from './page.ts';
 import type { World } from './world.ts';

@@ -1,5 +1,5 @@
 /** A page, a worker or the server, as the scheduler sees it: something that has timers, and can be stopped or ended. */
-import type { Clock, TimerHandle } from '#lib/tab/clock.ts';
+import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
 import type { Device } from './device.ts';
 
 export class Thread implements Clock {

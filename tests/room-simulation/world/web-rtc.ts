@@ -1,8 +1,8 @@
 /** The stand-in for one RTCPeerConnection with its data channel, as simple-peer makes it. */
-import type { MemberId } from '#protocols/contract/ids.ts';
-import { Inlet } from '#lib/mesh/channel.ts';
-import type { IntroductionStep } from '#lib/mesh/signaling.ts';
-import type { Attempt, AttemptEvents, AttemptOptions } from '#lib/mesh/webrtc/attempt.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { Inlet } from '#runtime/mesh/channel.ts';
+import type { IntroductionStep } from '#runtime/mesh/signaling.ts';
+import type { Attempt, AttemptEvents, AttemptOptions } from '#runtime/mesh/webrtc/attempt.ts';
 import { Connection, type Pipe } from './connection.ts';
 import type { Thread } from './thread.ts';
 import type { World } from './world.ts';

@@ -1,10 +1,10 @@
 /** Workers and their ports. The programs are the real ones. */
-import type { Platform, WorkerHandle, WorkerProgram } from '#lib/platform/platform.ts';
-import { ClientProcess } from '#lib/tab/client/client-process.ts';
-import { checkHistory } from '#lib/tab/client/history-check.ts';
-import { clockProgram } from '#lib/tab/clock.ts';
-import { ReplicaProcess } from '#lib/tab/replica/replica-process.ts';
-import { transferable } from '#lib/tab/worker-messages.ts';
+import type { Platform, WorkerHandle, WorkerProgram } from '#runtime/platform/platform.ts';
+import { ClientProcess } from '#runtime/tab/client/client-process.ts';
+import { checkHistory } from '#runtime/tab/client/history-check.ts';
+import { clockProgram } from '#runtime/tab/clock.ts';
+import { ReplicaProcess } from '#runtime/tab/replica/replica-process.ts';
+import { transferable } from '#runtime/tab/worker-messages.ts';
 import { Thread } from './thread.ts';
 
 /** Time for a message between two threads, in ms. */

@@ -1,6 +1,6 @@
 /** The pictures of the README. Each scene checks on the screen what its caption says, and only then takes the picture. */
 import type { BrowserContext, Page } from '@playwright/test';
-import { twoAreLeft } from '#lib/lessons/content/crashes/two-are-left.ts';
+import { twoAreLeft } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
 import { control } from '../../e2e/helpers/controls.ts';
 import { expect } from '../../e2e/helpers/expect.ts';
 import { expectConvicted, lie, waitForPrimary } from '../../e2e/helpers/forensics.ts';

@@ -17,9 +17,9 @@ describe('the options', () => {
   });
 
   test('paths choose their stages, also with backslashes', () => {
-    const options = optionsOf(['tests\\e2e\\main-path.spec.ts', './tests/mesh']);
+    const options = optionsOf(['tests\\e2e\\main-path.spec.ts', './tests/runtime/mesh']);
     expect(options.stages).toEqual(['unit', 'browser', 'e2e']);
-    expect(options.paths).toEqual(['tests/e2e/main-path.spec.ts', 'tests/mesh']);
+    expect(options.paths).toEqual(['tests/e2e/main-path.spec.ts', 'tests/runtime/mesh']);
   });
 
   test('a wrong path, stage or seed is refused', () => {
@@ -72,7 +72,11 @@ describe('the end of a run', () => {
 
   if (isFullSize) {
     test('without a browser, the other tests run, and the failure has the line that installs one', () => {
-      const args = ['--only=unit,browser', 'tests/room/draw.test.ts', '--name=can be typed'];
+      const args = [
+        '--only=unit,browser',
+        'tests/runtime/room/draw.test.ts',
+        '--name=can be typed',
+      ];
       const { stdout, status } = spawnSync(process.execPath, ['tests/setup/test.mjs', ...args], {
         encoding: 'utf8',
         env: { ...process.env, SYNOD_CHROMIUM: join(root, 'no-browser') },

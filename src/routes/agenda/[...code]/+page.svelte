@@ -1,6 +1,6 @@
 <script lang="ts">
   import { page } from '$app/state';
-  import LinkPage from '#lib/ui/agenda/homework/LinkPage.svelte';
+  import LinkPage from '#features/workshop/ui/agenda/homework/LinkPage.svelte';
 </script>
 
 <LinkPage code={page.params.code ?? ''} />

@@ -2,9 +2,9 @@
   import { goto } from '$app/navigation';
   import { page } from '$app/state';
   import { protocolNames } from '#protocols/registry.ts';
-  import WorldPage from '#lib/ui/alone/WorldPage.svelte';
-  import { atWork } from '#lib/ui/alone/scenarios.ts';
-  import NotFound from '#lib/ui/site/NotFound.svelte';
+  import WorldPage from '#ui/screens/alone/WorldPage.svelte';
+  import { atWork } from '#ui/screens/alone/scenarios.ts';
+  import NotFound from '#ui/base/site/NotFound.svelte';
 
   const protocol = $derived(protocolNames.find((name) => name === page.params.protocol));
 </script>

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { goto } from '$app/navigation';
   import { page } from '$app/state';
-  import CodePage from '#lib/ui/code/CodePage.svelte';
+  import CodePage from '#features/own-code/ui/code/CodePage.svelte';
 
   const inPlace = { replaceState: true, keepFocus: true, noScroll: true };
 </script>

@@ -1,8 +1,11 @@
 <script lang="ts">
   import { goto } from '$app/navigation';
   import { page } from '$app/state';
-  import SideBySide from '#lib/ui/exhibits/comparison/SideBySide.svelte';
-  import { comparisonAddress, comparisonAt } from '#lib/ui/exhibits/comparison/side-by-side.ts';
+  import SideBySide from '#features/reference/exhibits/comparison/SideBySide.svelte';
+  import {
+    comparisonAddress,
+    comparisonAt,
+  } from '#features/reference/exhibits/comparison/side-by-side.ts';
 
   const comparison = $derived(comparisonAt(page.params.choice ?? ''));
   const inPlace = { replaceState: true, keepFocus: true, noScroll: true };

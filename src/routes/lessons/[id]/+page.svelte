@@ -1,5 +1,5 @@
 <script lang="ts">
-  import LessonLoader from '#lib/ui/lessons/alone/LessonLoader.svelte';
+  import LessonLoader from '#features/workshop/ui/lessons/alone/LessonLoader.svelte';
 </script>
 
 <LessonLoader />

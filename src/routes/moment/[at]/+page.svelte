@@ -1,5 +1,5 @@
 <script lang="ts">
-  import MomentPage from '#lib/ui/saved-run/MomentPage.svelte';
+  import MomentPage from '#ui/screens/saved-run/MomentPage.svelte';
 </script>
 
 <MomentPage />

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { page } from '$app/state';
   import { protocolNames } from '#protocols/registry.ts';
-  import ProtocolPage from '#lib/ui/protocol-pages/ProtocolPage.svelte';
-  import NotFound from '#lib/ui/site/NotFound.svelte';
+  import ProtocolPage from '#features/reference/protocol-pages/ProtocolPage.svelte';
+  import NotFound from '#ui/base/site/NotFound.svelte';
 
   const name = $derived(protocolNames.find((one) => one === page.params.name));
 </script>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import JoinPage from '#lib/ui/app/JoinPage.svelte';
+  import JoinPage from '#app/shell/JoinPage.svelte';
 </script>
 
 <JoinPage />

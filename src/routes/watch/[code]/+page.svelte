@@ -1,5 +1,5 @@
 <script lang="ts">
-  import WatchPage from '#lib/ui/app/WatchPage.svelte';
+  import WatchPage from '#app/shell/WatchPage.svelte';
 </script>
 
 <WatchPage />

@@ -3,10 +3,10 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { BrowserContext, Page } from '@playwright/test';
-import { invitationToHall } from '#lib/ui/addresses/room-name.ts';
+import { invitationToHall } from '#ui/base/addresses/room-name.ts';
 import { giveName } from '../../../e2e/helpers/room.ts';
 import { builtVersion } from '../../../e2e/helpers/upgrade.ts';
-import type { ScriptedPlace } from '../../../hall/scripted-line.ts';
+import type { ScriptedPlace } from '../../../runtime/hall/scripted-line.ts';
 import { launch, type Tabs } from '../tabs.ts';
 import { countSocketBytes } from './usage.ts';
 

@@ -1,8 +1,8 @@
 /** Asks the hall the questions of an agenda: how soon each arrives, and whether every vote counts. */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Page } from '@playwright/test';
-import { isSame } from '#protocols/kit/same.ts';
-import type { Agenda } from '#lib/lessons/agenda.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import type { Agenda } from '#features/workshop/lessons/agenda.ts';
 import { median, type Row } from '../rounds.ts';
 import { patienceMs, type Lecture } from './lecture.ts';
 import type { ScriptedGuest } from './scripts.ts';

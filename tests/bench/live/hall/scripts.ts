@@ -1,13 +1,13 @@
 /** Scripted guests of a hall. Each has the product's own client and `HallGuest`, over a real socket. */
-import { HallGuest, type HallGuestState } from '#lib/hall/guest.ts';
-import type { HallStore } from '#lib/hall/line.ts';
-import { PlainClock } from '#lib/tab/clock.ts';
-import { browserThread } from '#lib/platform/browser-thread.ts';
+import { HallGuest, type HallGuestState } from '#runtime/hall/guest.ts';
+import type { HallStore } from '#runtime/hall/line.ts';
+import { PlainClock } from '#runtime/tab/clock.ts';
+import { browserThread } from '#runtime/platform/browser-thread.ts';
 import {
   scriptedLine,
   type ScriptedLine,
   type ScriptedPlace,
-} from '../../../hall/scripted-line.ts';
+} from '../../../runtime/hall/scripted-line.ts';
 
 function memoryStore(): HallStore {
   const records = new Map<string, unknown>();

@@ -3,8 +3,8 @@
  * for who dials. It has no handshake, heartbeats or messages.
  */
 import SimplePeer from 'simple-peer';
-import type { SignalingClient } from '#lib/room/entry/signaling-client.ts';
-import type { MemberId } from '#protocols/contract/ids.ts';
+import type { SignalingClient } from '#runtime/room/entry/signaling-client.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { connectPage, Count, type EnterOptions, type PageMesh } from './page-mesh.ts';
 
 export class BareMesh implements PageMesh {

@@ -1,12 +1,12 @@
 /** The mesh of a room in a page, without the room: only the links with their own messages. */
-import { FaultyMesh } from '#lib/mesh/faults.ts';
-import { Mesh } from '#lib/mesh/mesh.ts';
-import { PathSource } from '#lib/mesh/paths.ts';
-import { RelaySource } from '#lib/mesh/relay/relay.ts';
-import { SimplePeerSource } from '#lib/mesh/webrtc/simple-peer.ts';
-import type { MemberId } from '#protocols/contract/ids.ts';
-import { browserThread } from '#lib/platform/browser-thread.ts';
-import { simplePeerWebRtc } from '#lib/mesh/webrtc/simple-peer-channel.ts';
+import { FaultyMesh } from '#runtime/mesh/faults.ts';
+import { Mesh } from '#runtime/mesh/mesh.ts';
+import { PathSource } from '#runtime/mesh/paths.ts';
+import { RelaySource } from '#runtime/mesh/relay/relay.ts';
+import { SimplePeerSource } from '#runtime/mesh/webrtc/simple-peer.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { browserThread } from '#runtime/platform/browser-thread.ts';
+import { simplePeerWebRtc } from '#runtime/mesh/webrtc/simple-peer-channel.ts';
 import {
   connectPage,
   Count,

@@ -1,11 +1,11 @@
 /** Shared code of the benchmark's meshes in a page: a key, the connection to the signaling server, and a counter. */
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { overWebSocket } from '#lib/room/entry/signaling-line.ts';
-import { createIdentity, createSigner, type Identity } from '#lib/room/seats/identity.ts';
-import { SignalingClient } from '#lib/room/entry/signaling-client.ts';
-import { PlainClock, type Clock } from '#lib/tab/clock.ts';
-import type { HelloSigner } from '#lib/mesh/hello.ts';
-import { browserPage } from '#lib/platform/browser.ts';
+import { overWebSocket } from '#runtime/room/entry/signaling-line.ts';
+import { createIdentity, createSigner, type Identity } from '#runtime/room/seats/identity.ts';
+import { SignalingClient } from '#runtime/room/entry/signaling-client.ts';
+import { PlainClock, type Clock } from '#runtime/tab/clock.ts';
+import type { HelloSigner } from '#runtime/mesh/hello.ts';
+import { browserPage } from '#runtime/platform/browser.ts';
 
 export interface EnterOptions {
   /** Address of the signaling server. */

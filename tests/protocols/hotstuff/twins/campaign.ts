@@ -4,7 +4,7 @@ import * as basic from '#protocols/hotstuff/basic.ts';
 import * as chained from '#protocols/hotstuff/chained.ts';
 import * as jolteon from '#protocols/hotstuff/jolteon.ts';
 import type { Rules } from '#protocols/hotstuff/rules.ts';
-import { Random } from '#lib/simulator/random.ts';
+import { Random } from '#runtime/simulator/random.ts';
 import { Twins } from './lockstep.ts';
 import { drawScenario, type Pacemaker } from './scenario.ts';
 

@@ -4,11 +4,11 @@
  * can arrive, all timers fire, or the bare pacemaker ends the view for all. If neither side has a quorum to give up a
  * view, timeouts cross the split after all: otherwise the run would stop there.
  */
-import type { SignedRequest } from '#protocols/contract/client.ts';
-import type { ClientId, ReplicaId } from '#protocols/contract/ids.ts';
-import type { Event, Replica } from '#protocols/contract/replica.ts';
-import { Service } from '#protocols/contract/service.ts';
-import { profiles } from '#protocols/contract/timing.ts';
+import type { SignedRequest } from '#protocols/shared/contract/client.ts';
+import type { ClientId, ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Event, Replica } from '#protocols/shared/contract/replica.ts';
+import { Service } from '#protocols/shared/contract/service.ts';
+import { profiles } from '#protocols/shared/contract/timing.ts';
 import { type HotStuffMessage } from '#protocols/hotstuff/messages.ts';
 import { genesisCertificate, type Node } from '#protocols/hotstuff/certificates.ts';
 import type { HotStuffNote } from '#protocols/hotstuff/events.ts';

@@ -1,5 +1,5 @@
 /** What happens in a run of Twins: which replica has a twin, who leads when, and how each view is split. */
-import type { Random } from '#lib/simulator/random.ts';
+import type { Random } from '#runtime/simulator/random.ts';
 
 export interface Scenario {
   /** The order in which they lead: a permutation of 0 to 3. */

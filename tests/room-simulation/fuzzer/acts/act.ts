@@ -1,7 +1,7 @@
 /** What all acts of the fuzzer share. */
-import type { Random } from '#lib/simulator/random.ts';
-import type { RoomScreen } from '#lib/ui/room/room-screen.svelte.ts';
-import type { RoomView } from '#lib/ui/room/view.ts';
+import type { Random } from '#runtime/simulator/random.ts';
+import type { RoomScreen } from '#app/room/room-screen.svelte.ts';
+import type { RoomView } from '#ui/screens/room/view.ts';
 import type { Classroom } from '../../classroom.ts';
 import type { Person } from '../../person.ts';
 import type { Ledger } from '../ledger.ts';

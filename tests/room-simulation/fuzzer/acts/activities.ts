@@ -1,5 +1,5 @@
 /** What people do in lessons, at the printer and in the hall. */
-import { lessons } from '#lib/lessons/content/index.ts';
+import { lessons } from '#features/workshop/lessons/content/index.ts';
 import { onScreen, order, withOne, type Act, type ActContext } from './act.ts';
 
 const goingThroughMs = 12_000;

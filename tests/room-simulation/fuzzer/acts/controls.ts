@@ -1,11 +1,11 @@
 /** What people do to their own replicas and clients. They press what their screens show. */
-import { lyingDisk, slowDisk } from '#protocols/contract/disk-fault.ts';
+import { lyingDisk, slowDisk } from '#protocols/shared/contract/disk-fault.ts';
 import { protocolNamed, roomProtocolNames } from '#protocols/registry.ts';
-import type { ReplicaAction } from '#lib/controls/actions.ts';
-import type { ButtonView } from '#lib/ui/controls/buttons.ts';
-import { stepByHand } from '#lib/ui/controls/hand/hand.ts';
-import { menuOfLies } from '#lib/ui/lies/lab.ts';
-import { isLeading } from '#lib/ui/model/seat.ts';
+import type { ReplicaAction } from '#runtime/controls/actions.ts';
+import type { ButtonView } from '#ui/panels/controls/buttons.ts';
+import { stepByHand } from '#ui/panels/controls/hand/hand.ts';
+import { menuOfLies } from '#ui/cluster/lies/lab.ts';
+import { isLeading } from '#ui/cluster/model/seat.ts';
 import type { Person } from '../../person.ts';
 import { onScreen, withOne, type Act, type ScreenContext } from './act.ts';
 

@@ -1,12 +1,12 @@
 /** What facilitators order. */
-import type { MemberId } from '#protocols/contract/ids.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
-import { firstGame } from '#lib/banking/game.ts';
-import { guards } from '#lib/printing/messages.ts';
-import { rosterProblem } from '#lib/room/epoch/genesis.ts';
-import { seatOrder } from '#lib/ui/bots/bots.ts';
-import type { EpochChoice } from '#lib/ui/epoch/choice.ts';
-import type { RoomView } from '#lib/ui/room/view.ts';
+import { firstGame } from '#features/banks/device/game.ts';
+import { guards } from '#features/printer/device/messages.ts';
+import { rosterProblem } from '#runtime/room/epoch/genesis.ts';
+import { seatOrder } from '#ui/panels/bots/bots.ts';
+import type { EpochChoice } from '#ui/panels/epoch/choice.ts';
+import type { RoomView } from '#ui/screens/room/view.ts';
 import { order, withOne, type Act, type ScreenContext } from './act.ts';
 
 /** More bots make a run slower, and show nothing new. */

@@ -1,10 +1,10 @@
 /** What people do on their screens. Each function calls what the component of that control calls. */
 import { expect } from 'vitest';
-import type { ClockRate } from '#protocols/contract/device-clock.ts';
+import type { ClockRate } from '#protocols/shared/contract/device-clock.ts';
 import type { RoomProtocolName } from '#protocols/registry.ts';
-import type { ReplicaAction } from '#lib/controls/actions.ts';
-import { parseCommand } from '#lib/ui/controls/commands/commands.ts';
-import type { EpochChoice } from '#lib/ui/epoch/choice.ts';
+import type { ReplicaAction } from '#runtime/controls/actions.ts';
+import { parseCommand } from '#ui/panels/controls/commands/commands.ts';
+import type { EpochChoice } from '#ui/panels/epoch/choice.ts';
 import { present } from '../../../setup/present.ts';
 import type { Classroom } from '../../classroom.ts';
 import { epochOf } from '../../fuzzer/acts/orders.ts';

@@ -1,9 +1,9 @@
 /** Draws a component with the view of a simulated screen, for words that only the component has. */
 import type { Component } from 'svelte';
 import { render } from 'svelte/server';
-import type { CloseUpProps } from '#lib/ui/protocols/protocol-screen.ts';
+import type { CloseUpProps } from '#ui/cluster/protocols/protocol-screen.ts';
 import { present } from '../../../setup/present.ts';
-import Unexplained from '../../../ui/kit/Unexplained.svelte';
+import Unexplained from '../../../ui/base/kit/Unexplained.svelte';
 import type { Person } from '../../person.ts';
 import { viewOf } from './screen.ts';
 

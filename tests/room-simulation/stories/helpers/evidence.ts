@@ -1,6 +1,6 @@
 /** Reads what screens say about liars, and checks what they export. */
 import { expect } from 'vitest';
-import { checkTranscript, nameOf } from '#lib/replay/verify/transcript.ts';
+import { checkTranscript, nameOf } from '#runtime/replay/verify/transcript.ts';
 import { present } from '../../../setup/present.ts';
 import type { Classroom } from '../../classroom.ts';
 import type { Person } from '../../person.ts';

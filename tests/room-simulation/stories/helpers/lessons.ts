@@ -1,12 +1,12 @@
 /** Leads lessons and takes part in them. Each function calls what the component of that button calls. */
 import { expect } from 'vitest';
-import type { LecturerCommand, StepCommand } from '#lib/lessons/commands.ts';
-import type { Lesson } from '#lib/lessons/lesson.ts';
-import { invitationToRemote } from '#lib/ui/addresses/room-name.ts';
-import type { LessonChoice } from '#lib/ui/lessons/agendas/agenda-items.ts';
-import type { LessonPlan } from '#lib/ui/lessons/conductor/conducting.ts';
-import type { LessonView } from '#lib/ui/lessons/view.ts';
-import { sceneSentences } from '#lib/ui/scene/words.ts';
+import type { LecturerCommand, StepCommand } from '#features/workshop/lessons/commands.ts';
+import type { Lesson } from '#features/workshop/lessons/lesson.ts';
+import { invitationToRemote } from '#ui/base/addresses/room-name.ts';
+import type { LessonChoice } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
+import type { LessonPlan } from '#features/workshop/in-room/conducting.ts';
+import type { LessonView } from '#features/workshop/ui/lessons/view.ts';
+import { sceneSentences } from '#ui/cluster/scene/words.ts';
 import { present } from '../../../setup/present.ts';
 import type { Classroom } from '../../classroom.ts';
 import type { Person } from '../../person.ts';

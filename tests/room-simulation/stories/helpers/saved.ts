@@ -1,11 +1,11 @@
 /** Saves the run of a simulated room, and plays it again. */
 import { gunzipSync } from 'node:zlib';
 import { vi } from 'vitest';
-import type { Bytes } from '#lib/mesh/framing.ts';
-import { replayJob, type ForeignCode } from '#lib/replay/jobs.ts';
-import { replay, type Replayed } from '#lib/replay/replay.ts';
-import type { ReplayWords } from '#lib/replay/words.ts';
-import { savedRun, type SavedRun } from '#lib/room/recording/saved-run.ts';
+import type { Bytes } from '#runtime/mesh/framing.ts';
+import { replayJob, type ForeignCode } from '#runtime/replay/jobs.ts';
+import { replay, type Replayed } from '#runtime/replay/replay.ts';
+import type { ReplayWords } from '#runtime/replay/words.ts';
+import { savedRun, type SavedRun } from '#runtime/room/recording/saved-run.ts';
 import type { Classroom } from '../../classroom.ts';
 import type { Person } from '../../person.ts';
 import { sessionOf } from './screen.ts';

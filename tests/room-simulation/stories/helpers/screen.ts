@@ -1,12 +1,12 @@
 /** Reads what the screen of a person shows: the view that its components draw. */
 import { expect } from 'vitest';
-import type { ReplicaSummary } from '#protocols/contract/summary.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 import { protocolNamed } from '#protocols/registry.ts';
-import { batchText } from '#lib/ui/model/batch-text.ts';
-import { isAlive, isLeading, type SeatView } from '#lib/ui/model/seat.ts';
-import { deviceWords, standing } from '#lib/ui/model/seat-words.ts';
-import type { CommandLine } from '#lib/ui/model/story/commands.ts';
-import { outlook, vitalsSentence } from '#lib/ui/status/words.ts';
+import { batchText } from '#ui/cluster/model/batch-text.ts';
+import { isAlive, isLeading, type SeatView } from '#ui/cluster/model/seat.ts';
+import { deviceWords, standing } from '#ui/cluster/model/seat-words.ts';
+import type { CommandLine } from '#ui/cluster/model/story/commands.ts';
+import { outlook, vitalsSentence } from '#ui/cluster/status/words.ts';
 import { present } from '../../../setup/present.ts';
 import type { Classroom } from '../../classroom.ts';
 import { differenceOf, pictureOf } from '../../fuzzer/pictures.ts';

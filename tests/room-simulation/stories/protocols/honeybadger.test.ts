@@ -1,6 +1,6 @@
 /** HoneyBadger in a room, with real threshold keys. Their arithmetic takes seconds. */
 import { test } from 'vitest';
-import Batches from '#lib/ui/protocols/honeybadger/Batches.svelte';
+import Batches from '#ui/cluster/protocols/honeybadger/Batches.svelte';
 import { lie, load, press, store } from '../helpers/actions.ts';
 import { closeUpOn } from '../helpers/components.ts';
 import { convictedOn, expectSameLogs, expectStored } from '../helpers/screen.ts';

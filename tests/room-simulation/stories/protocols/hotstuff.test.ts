@@ -1,7 +1,7 @@
 /** HotStuff in a room: its tree on every screen, views that are given up, its options, and its liars. */
 import { describe, expect, test } from 'vitest';
 import type { TreeSummary } from '#protocols/hotstuff/summary.ts';
-import ChainedTree from '#lib/ui/protocols/hotstuff/ChainedTree.svelte';
+import ChainedTree from '#ui/cluster/protocols/hotstuff/ChainedTree.svelte';
 import { present } from '../../../setup/present.ts';
 import { isFullSize } from '../../../setup/size.ts';
 import type { Classroom } from '../../classroom.ts';

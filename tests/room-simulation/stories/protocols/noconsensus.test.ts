@@ -1,9 +1,9 @@
 /** The store without consensus in a room: both sides of a partition answer, and become equal after it. */
 import { expect, test } from 'vitest';
-import { writeLimits } from '#lib/hall/writes.ts';
-import { writeWords } from '#lib/ui/hall/words.ts';
-import HallCluster from '#lib/ui/hall/HallCluster.svelte';
-import { equalitySentence, keyRows, lostWrites } from '#lib/ui/protocols/noconsensus/copies.ts';
+import { writeLimits } from '#runtime/hall/writes.ts';
+import { writeWords } from '#features/workshop/ui/hall/words.ts';
+import HallCluster from '#features/workshop/ui/hall/HallCluster.svelte';
+import { equalitySentence, keyRows, lostWrites } from '#ui/cluster/protocols/noconsensus/copies.ts';
 import { present } from '../../../setup/present.ts';
 import type { Classroom } from '../../classroom.ts';
 import type { Person } from '../../person.ts';

@@ -1,6 +1,6 @@
 /** Paxos in a room: proposers duel, and values collide. */
 import { expect, test } from 'vitest';
-import { ballotGridOf } from '#lib/ui/protocols/paxos/table.ts';
+import { ballotGridOf } from '#ui/cluster/protocols/paxos/table.ts';
 import { present } from '../../../setup/present.ts';
 import type { Classroom } from '../../classroom.ts';
 import type { Person } from '../../person.ts';

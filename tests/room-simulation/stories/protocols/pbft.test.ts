@@ -1,7 +1,7 @@
 /** PBFT in a room: its sizes and options, the matrix of a slot, a view change, and a wiped disk, which is no restart. */
 import { expect, test } from 'vitest';
-import { spendingOf } from '#lib/ui/lies/budget.ts';
-import SlotMatrix from '#lib/ui/protocols/pbft/SlotMatrix.svelte';
+import { spendingOf } from '#ui/cluster/lies/budget.ts';
+import SlotMatrix from '#ui/cluster/protocols/pbft/SlotMatrix.svelte';
 import { nonEmpty, present } from '../../../setup/present.ts';
 import type { Person } from '../../person.ts';
 import { ask, load, nextEpoch, perform, press, send, store } from '../helpers/actions.ts';

@@ -1,6 +1,6 @@
 /** A cluster of Raft changes while it runs: the leader hands over, latecomers vote, and lost members are removed. */
 import { expect, test } from 'vitest';
-import { limits } from '#protocols/contract/limits.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
 import { present } from '../../../setup/present.ts';
 import { isFullSize } from '../../../setup/size.ts';
 import type { Classroom } from '../../classroom.ts';

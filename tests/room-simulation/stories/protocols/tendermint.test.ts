@@ -1,6 +1,6 @@
 /** Tendermint in a room: one liar, two liars, and a closed tab. */
 import { expect, test } from 'vitest';
-import Rounds from '#lib/ui/protocols/tendermint/Rounds.svelte';
+import Rounds from '#ui/cluster/protocols/tendermint/Rounds.svelte';
 import { present } from '../../../setup/present.ts';
 import { cutOff, healLinks, lie, load, send, store } from '../helpers/actions.ts';
 import { evidenceOn, expectFork } from '../helpers/evidence.ts';

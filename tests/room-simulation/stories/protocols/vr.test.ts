@@ -1,8 +1,8 @@
 /** Viewstamped Replication in a room: view changes, a lost StartView, and recovery without a disk. */
 import { expect, test } from 'vitest';
-import { standing } from '#lib/ui/model/seat-words.ts';
-import { screenOf } from '#lib/ui/protocols/registry.ts';
-import LogChoice from '#lib/ui/protocols/vr/LogChoice.svelte';
+import { standing } from '#ui/cluster/model/seat-words.ts';
+import { screenOf } from '#ui/cluster/protocols/registry.ts';
+import LogChoice from '#ui/cluster/protocols/vr/LogChoice.svelte';
 import { present } from '../../../setup/present.ts';
 import { cutOff, healLinks, load, perform, press, store } from '../helpers/actions.ts';
 import { closeUpOn } from '../helpers/components.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { page } from '$app/state';
-  import LiePage from '#lib/ui/own-lie/LiePage.svelte';
+  import LiePage from '#features/own-code/ui/own-lie/LiePage.svelte';
 </script>
 
 <LiePage link={page.params.link ?? ''} />

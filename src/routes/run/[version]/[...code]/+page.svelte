@@ -1,8 +1,8 @@
 <script lang="ts">
   import { goto } from '$app/navigation';
   import { page } from '$app/state';
-  import WorldPage from '#lib/ui/alone/WorldPage.svelte';
-  import { linked } from '#lib/ui/alone/scenarios.ts';
+  import WorldPage from '#ui/screens/alone/WorldPage.svelte';
+  import { linked } from '#ui/screens/alone/scenarios.ts';
 
   const opening = $derived(linked(page.params.version ?? '', page.params.code ?? ''));
 </script>

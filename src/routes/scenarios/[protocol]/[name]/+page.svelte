@@ -1,10 +1,10 @@
 <script lang="ts">
   import { goto } from '$app/navigation';
   import { page } from '$app/state';
-  import WorldPage from '#lib/ui/alone/WorldPage.svelte';
-  import { scenarioNamed, UnknownScenario } from '#lib/ui/alone/scenarios.ts';
-  import Failed from '#lib/ui/site/Failed.svelte';
-  import NotFound from '#lib/ui/site/NotFound.svelte';
+  import WorldPage from '#ui/screens/alone/WorldPage.svelte';
+  import { scenarioNamed, UnknownScenario } from '#ui/screens/alone/scenarios.ts';
+  import Failed from '#ui/base/site/Failed.svelte';
+  import NotFound from '#ui/base/site/NotFound.svelte';
 
   const opening = $derived(scenarioNamed(page.params.protocol ?? '', page.params.name ?? ''));
 </script>

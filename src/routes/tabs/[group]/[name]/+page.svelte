@@ -1,8 +1,8 @@
 <script lang="ts">
   import { page } from '$app/state';
-  import ThreeTabsPage from '#lib/ui/app/ThreeTabsPage.svelte';
-  import { tabNames } from '#lib/ui/entry/three-tabs.ts';
-  import NotFound from '#lib/ui/site/NotFound.svelte';
+  import ThreeTabsPage from '#app/shell/ThreeTabsPage.svelte';
+  import { tabNames } from '#ui/screens/entry/three-tabs.ts';
+  import NotFound from '#ui/base/site/NotFound.svelte';
 
   const group = $derived(page.params.group ?? '');
   const own = $derived(tabNames.find((name) => name === page.params.name));

@@ -2,10 +2,10 @@
   import { goto } from '$app/navigation';
   import { page } from '$app/state';
   import { protocolNames } from '#protocols/registry.ts';
-  import { withLie, withMistake } from '#lib/ui/alone/broken.ts';
-  import WorldPage from '#lib/ui/alone/WorldPage.svelte';
-  import Failed from '#lib/ui/site/Failed.svelte';
-  import NotFound from '#lib/ui/site/NotFound.svelte';
+  import { withLie, withMistake } from '#ui/screens/alone/broken.ts';
+  import WorldPage from '#ui/screens/alone/WorldPage.svelte';
+  import Failed from '#ui/base/site/Failed.svelte';
+  import NotFound from '#ui/base/site/NotFound.svelte';
 
   /** `#/alone/pbft/lie/PB1`, or `#/alone/raft/mistake/<name>`. */
   const opening = $derived.by(async () => {

@@ -1,0 +1,77 @@
+/** Lies to clients, and about clients' requests (G11, G12, G13). */
+import type { BehaviourKind } from '#protocols/shared/checking/behaviour.ts';
+import type { ClientReply, Result } from '#protocols/shared/contract/client.ts';
+import type { ClientId } from '#protocols/shared/contract/ids.ts';
+import type { Event } from '#protocols/shared/contract/replica.ts';
+import { withRequests } from './edits.ts';
+import type { Mutator } from './mutator.ts';
+
+type Kind = BehaviourKind<unknown, unknown, unknown>;
+
+export function lyingToClients(mutator: Mutator<unknown>): readonly Kind[] {
+  return [censor(mutator), reorder, answerWrongly];
+}
+
+function censor(mutator: Mutator<unknown>): Kind {
+  return {
+    id: 'G11',
+    title: 'Ignore the commands of one person',
+    forecast: ({ f }) =>
+      f === 0
+        ? 'As long as it leads, that client gets nothing done.'
+        : 'The client asks all replicas; they wait for the leader, then replace it.',
+    convictedBy: [],
+    mishears: true,
+    begin: () => {
+      let victim: ClientId | null = null;
+      const without = (event: Event<unknown>): Event<unknown> | null => {
+        if (event.type === 'request') victim ??= event.requests[0]?.client ?? null;
+        if (victim === null) return event;
+        const censored = victim;
+        if (event.type !== 'receive') {
+          return withRequests(event, (all) => all.filter(({ client }) => client !== censored));
+        }
+        const message = mutator.withoutClient(event.message, censored);
+        return message === null ? null : { ...event, message };
+      };
+      return (event, step) => {
+        const left = without(event);
+        return left === null ? [] : step(left);
+      };
+    },
+  };
+}
+
+const reorder: Kind = {
+  id: 'G12',
+  title: 'Reorder what clients asked for',
+  forecast: () => 'Allowed: no protocol here promises an order among simultaneous requests.',
+  convictedBy: [],
+  mishears: true,
+  begin: () => (event, step) => step(withRequests(event, (requests) => [...requests].reverse())),
+};
+
+const answerWrongly: Kind = {
+  id: 'G13',
+  title: 'Give people false answers',
+  forecast: ({ f, liars }) => {
+    if (f === 0) return 'The client believes it: one answer is all it waits for.';
+    if (liars <= f) return `The client waits for ${f + 1} equal answers: it hears the truth.`;
+    return 'Enough liars to agree on a false answer: the client believes them.';
+  },
+  convictedBy: [],
+  begin: () => (event, step) =>
+    step(event).map((effect) =>
+      effect.type === 'reply' ? { ...effect, reply: falsified(effect.reply) } : effect,
+    ),
+};
+
+/** The reply with a false result, if it has a result. */
+export function falsified(reply: ClientReply): ClientReply {
+  return 'result' in reply ? { ...reply, result: falseResult(reply.result) } : reply;
+}
+
+/** Deterministic, so that f + 1 liars give the same false answer. */
+function falseResult({ value }: Result): Result {
+  return { ok: true, value: value === null ? 'a lie' : null };
+}

@@ -1,0 +1,92 @@
+/** Building blocks of lies: small changes to the effects of an honest step. */
+import type { Behaviour, Lie, LiarContext } from '#protocols/shared/checking/behaviour.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Effect, Event } from '#protocols/shared/contract/replica.ts';
+import { isSend } from './liar.ts';
+
+type Room = Pick<LiarContext<unknown, unknown, unknown>, 'voters' | 'self'>;
+
+/** The victims: the members in `to`, or all others. Never the liar itself, whose own copy must stay correct. */
+export function victimsOf({ to }: Behaviour, { voters, self }: Room): ReplicaId[] {
+  return voters.filter((id, place) => id !== self && (to === null || to.includes(place)));
+}
+
+/** The members that get a different version: those in `to`, or every other place, since one of two must differ. */
+export function halfOf(behaviour: Behaviour, room: Room): ReplicaId[] {
+  if (behaviour.to !== null) return victimsOf(behaviour, room);
+  return room.voters.filter((id, place) => id !== room.self && place % 2 === 1);
+}
+
+/** Who of `to` gets the first version of a message, and who the second. Accomplices get both. */
+export function audiences(
+  to: readonly ReplicaId[],
+  victims: readonly ReplicaId[],
+  accomplices: readonly ReplicaId[],
+): readonly [first: ReplicaId[], second: ReplicaId[]] {
+  const isBoth = (id: ReplicaId): boolean => accomplices.includes(id);
+  return [
+    to.filter((id) => !victims.includes(id) || isBoth(id)),
+    to.filter((id) => victims.includes(id) || isBoth(id)),
+  ];
+}
+
+/** The accomplices. */
+export function accomplicesOf({ with: places }: Behaviour, { voters, self }: Room): ReplicaId[] {
+  return voters.filter((id, place) => id !== self && places.includes(place));
+}
+
+/** Passes every honest message to victims through `edit`. Messages to others and to itself stay unchanged. */
+export function editSends<M, N>(
+  victims: readonly ReplicaId[],
+  edit: (message: M, to: readonly ReplicaId[]) => readonly Effect<M, N>[],
+): Lie<M, N> {
+  return (event, step) => step(event).flatMap((effect) => editSend(effect, victims, edit));
+}
+
+/** {@link editSends} for one effect. An effect that is no message to a victim stays as it is. */
+export function editSend<M, N>(
+  effect: Effect<M, N>,
+  victims: readonly ReplicaId[],
+  edit: (message: M, to: readonly ReplicaId[]) => readonly Effect<M, N>[],
+): readonly Effect<M, N>[] {
+  if (!isSend(effect) || isGarbage(effect.message)) return [effect];
+  const [hit, spared] = split(effect.to, victims);
+  if (hit.length === 0) return [effect];
+  const edited = edit(effect.message, hit);
+  return spared.length > 0 ? [{ ...effect, to: spared }, ...edited] : edited;
+}
+
+const garbage = new WeakSet<object>();
+
+/** Marks something that may not be a message, so that other lies leave it alone. */
+export function asGarbage(value: object): object {
+  garbage.add(value);
+  return value;
+}
+
+function isGarbage(message: unknown): boolean {
+  return typeof message === 'object' && message !== null && garbage.has(message);
+}
+
+/** The members of `to` that are in `some`, and the rest. */
+export function split(
+  to: readonly ReplicaId[],
+  some: readonly ReplicaId[],
+): [ReplicaId[], ReplicaId[]] {
+  return [to.filter((id) => some.includes(id)), to.filter((id) => !some.includes(id))];
+}
+
+/** Sends one message to several replicas. */
+export function send<M, N>(to: readonly ReplicaId[], message: M): Effect<M, N>[] {
+  return to.length > 0 ? [{ type: 'send', to, message }] : [];
+}
+
+/** The event with its clients' requests changed. */
+export function withRequests<M>(
+  event: Event<M>,
+  change: (
+    requests: Extract<Event<M>, { type: 'request' }>['requests'],
+  ) => Extract<Event<M>, { type: 'request' }>['requests'],
+): Event<M> {
+  return event.type === 'request' ? { ...event, requests: change(event.requests) } : event;
+}

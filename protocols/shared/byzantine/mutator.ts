@@ -1,0 +1,49 @@
+/** How the lies common to all protocols change the messages of one protocol. */
+import type { SignedRequest } from '#protocols/shared/contract/client.ts';
+import type { ClientId, ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
+
+export interface Mutator<M> {
+  /**
+   * Changed versions of a message, each in the liar's own name (ByzzFuzz). For example, the view or term is one higher
+   * or lower, or a value comes from another replica.
+   */
+  mutations(message: M, heard: readonly M[], self: ReplicaId): readonly M[];
+  /** The message with a view or term so large that no honest replica reaches it. */
+  withHugeView(message: M, self: ReplicaId): M;
+  /** The message in the name of `as`, with an invalid signature; `null` if only the link identifies the sender. */
+  forge(message: M, as: ReplicaId): M | null;
+  /** The message with a corrupted piece of state; `null` if it carries none. */
+  corrupt(message: M): M | null;
+  /** The message without the requests of `client`; `null` if nothing is left. */
+  withoutClient(message: M, client: ClientId): M | null;
+}
+
+// For protocols whose messages carry a signed `statement`. A liar can sign anything in its own name, and nothing in
+// another's.
+
+/** It has the form of a signature, and no key accepts it. */
+export const falseSignature = 'f'.repeat(128);
+
+/** Whether `self` signs the statement in `message`. It cannot change statements of others. */
+export function isOwn(message: object, self: ReplicaId): boolean {
+  return 'statement' in message && (message.statement as Signed).signer === self;
+}
+
+/** The message in the name of `as`, with a false signature: {@link Mutator.forge} for signed statements. */
+export function forge<M extends object>(message: M, as: ReplicaId): M | null {
+  if (!('statement' in message)) return null;
+  const statement = { ...(message.statement as Signed), signer: as, signature: falseSignature };
+  return { ...message, statement };
+}
+
+/** The message without the forwarded requests of `client`: {@link Mutator.withoutClient} for a REQUEST. */
+export function withoutClient<M extends { readonly type: string }>(
+  message: M,
+  client: ClientId,
+): M | null {
+  if (message.type !== 'REQUEST' || !('requests' in message)) return message;
+  const all = message.requests as readonly SignedRequest[];
+  const requests = all.filter((request) => request.client !== client);
+  return requests.length > 0 ? { ...message, requests } : null;
+}

@@ -1,0 +1,80 @@
+/**
+ * Lies by timing: late, repeated or too frequent messages (G3, G4, G15). They leave no evidence: timing is not signed.
+ */
+import type { BehaviourKind } from '#protocols/shared/checking/behaviour.ts';
+import type { Effect } from '#protocols/shared/contract/replica.ts';
+import { editSends, send, victimsOf } from './edits.ts';
+import { isSend } from './liar.ts';
+
+const slowTimer = 'byzantine slow';
+/** How many old messages a replay keeps, and how many steps pass between two replays. */
+const rememberedMax = 64;
+const stepsPerReplay = 4;
+/** How often a flood sends each message. */
+const copies = 8;
+
+export const pace: readonly BehaviourKind<unknown, unknown, unknown>[] = [
+  {
+    id: 'G3',
+    title: 'Send everything almost too late',
+    forecast: () =>
+      'Nothing false is decided. But whoever needs its messages waits, and no timeout helps.',
+    convictedBy: [],
+    begin: (behaviour, liar) => {
+      const victims = victimsOf(behaviour, liar);
+      const ticks = Math.max(1, Math.floor((liar.timing.electionTicksMin * 2) / 3));
+      let held: Effect<unknown, unknown>[] = [];
+      return (event, step) => {
+        if (event.type === 'timeout' && event.timer === slowTimer) {
+          const due = held;
+          held = [];
+          return due;
+        }
+        const before = held.length;
+        // After a sleep the timer is lost, so held messages leave at once.
+        const due = event.type === 'wake' ? held.splice(0) : [];
+        const effects = editSends<unknown, unknown>(victims, (message, to) => {
+          held.push(...send<unknown, unknown>(to, message));
+          return [];
+        })(event, step);
+        const arm: Effect<unknown, unknown>[] =
+          before === 0 && held.length > 0
+            ? [{ type: 'setTimer', timer: slowTimer, ticksMin: ticks, ticksMax: ticks }]
+            : [];
+        return [...due, ...effects, ...arm];
+      };
+    },
+  },
+  {
+    id: 'G4',
+    title: 'Replay old messages',
+    forecast: () => 'Nothing: a repeated message has no further effect.',
+    convictedBy: [],
+    begin: (behaviour, liar) => {
+      const victims = victimsOf(behaviour, liar);
+      const remembered: Effect<unknown, unknown>[] = [];
+      let steps = 0;
+      return (event, step) => {
+        const effects = step(event);
+        steps++;
+        const replayed = remembered[(steps * 7) % rememberedMax];
+        for (const effect of effects) {
+          if (!isSend(effect)) continue;
+          const to = effect.to.filter((id) => victims.includes(id));
+          remembered[steps % rememberedMax] = { ...effect, to };
+        }
+        return steps % stepsPerReplay === 0 && replayed ? [...effects, replayed] : effects;
+      };
+    },
+  },
+  {
+    id: 'G15',
+    title: 'Flood',
+    forecast: () => `It sends everything ${copies} times, but each of its votes counts once.`,
+    convictedBy: [],
+    begin: (behaviour, liar) =>
+      editSends(victimsOf(behaviour, liar), (message, to) =>
+        Array.from({ length: copies }, () => send(to, message)).flat(),
+      ),
+  },
+];

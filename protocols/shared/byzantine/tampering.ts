@@ -1,0 +1,193 @@
+/**
+ * Lies that need no forged signature (G19, G20, G21). They know nothing about a protocol: they find the signed parts of
+ * a message by their form. They show whether a handler trusts a field that nobody signed, or confuses the sender of a
+ * message with its signer.
+ */
+import type { BehaviourKind, Lie } from '#protocols/shared/checking/behaviour.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { isAggregate } from '#protocols/shared/kit/signatures/aggregate.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import {
+  isSigned,
+  isSignedRequest,
+  notYetSigned,
+} from '#protocols/shared/kit/signatures/signed.ts';
+import { asGarbage, editSends, send, victimsOf } from './edits.ts';
+import { isSend } from './liar.ts';
+
+/** How many earlier values of each field a liar keeps. */
+const valuesKept = 4;
+/** How many messages of others it may pass on for each of its own. Without a limit, two liars would never stop. */
+const passedPerOwn = 2;
+
+/** Every protocol that signs has these lies on its menu. */
+export function tampering<M, S, N>(): readonly BehaviourKind<M, S, N>[] {
+  return lies as readonly unknown[] as readonly BehaviourKind<M, S, N>[];
+}
+
+const lies: readonly BehaviourKind<unknown, unknown, unknown>[] = [
+  {
+    id: 'G19',
+    title: 'Change the parts of messages that nobody signed',
+    forecast: ({ f, liars }) =>
+      liars <= f
+        ? 'Receivers refuse what does not match the signatures. The rest counts as the word of one replica.'
+        : 'More liars than the protocol tolerates: the others may wait in vain, or be misled.',
+    convictedBy: [],
+    begin: (behaviour, liar) => {
+      const forger = new Forger();
+      let turn = 0;
+      const edit = editSends<unknown, unknown>(victimsOf(behaviour, liar), (message, to) => {
+        // The changed message comes first, in case the receiver keeps only the first. Every other one has no true copy.
+        const changed = send(to, forger.changed(message));
+        return turn++ % 2 === 0 ? [...changed, ...send(to, message)] : changed;
+      });
+      return (event, step) => {
+        if (event.type === 'receive') forger.remember(event.message);
+        return edit(event, step);
+      };
+    },
+  },
+  {
+    id: 'G20',
+    title: 'Pass on the messages of others as your own',
+    forecast: () =>
+      'A statement counts once, for its signer. A changed copy does not harm the replica that signed it.',
+    convictedBy: [],
+    begin: (behaviour, liar) => {
+      const forger = new Forger();
+      let turn = 0;
+      return passingOn(liar.self, victimsOf(behaviour, liar), (message) => {
+        forger.remember(message);
+        return turn++ % 2 === 0 ? message : forger.changed(message);
+      });
+    },
+  },
+  {
+    id: 'G21',
+    title: 'Copy the statements of others, and sign them yourself',
+    forecast: ({ f, liars }) =>
+      liars <= f
+        ? 'A copy counts as one vote of the liar, or is refused. It may contradict what the liar signed before.'
+        : 'More liars than the protocol tolerates: their copies can complete a quorum for anything.',
+    convictedBy: 'E1 E2 E3 E4 E5 E6 E7 E8 E9 E10 E11 E13 E17 T1 T2'.split(' '),
+    begin: (behaviour, liar) =>
+      passingOn(liar.self, victimsOf(behaviour, liar), (message) => signedBy(liar.self, message)),
+  },
+];
+
+/** Follows the protocol, and also sends the victims a copy of what it receives from others. */
+function passingOn(
+  self: ReplicaId,
+  victims: readonly ReplicaId[],
+  copyOf: (message: unknown) => unknown,
+): Lie<unknown, unknown> {
+  let allowed = passedPerOwn;
+  return (event, step) => {
+    const effects = step(event);
+    if (effects.some(isSend)) allowed = passedPerOwn;
+    if (event.type !== 'receive' || event.from === self || allowed === 0) return effects;
+    allowed--;
+    return [...send(victims, copyOf(event.message)), ...effects];
+  };
+}
+
+/** `value` with its outermost statements in the name of `self`. They keep the shares of their first signers. */
+function signedBy(self: ReplicaId, value: unknown): unknown {
+  if (!isObject(value) || isSignedRequest(value) || isAggregate(value)) return value;
+  if (isSigned(value)) return { ...value, signer: self, signature: notYetSigned };
+  if (Array.isArray(value)) return value.map((item: unknown) => signedBy(self, item));
+  const fields = Object.entries(value).map(([name, part]) => [name, signedBy(self, part)]);
+  return Object.fromEntries(fields);
+}
+
+/** A field of a message, or an item of a list in it, that can be replaced without breaking a signature. */
+interface Part {
+  /** Equal for the parts that may stand in for each other. */
+  readonly name: string;
+  readonly value: unknown;
+  /** The whole message with another value here. */
+  readonly with: (value: unknown) => unknown;
+}
+
+/** Makes changed copies of messages. Each copy differs in one part. K1: it compares by content, never by identity. */
+class Forger {
+  /** The last values of each part, by its name. */
+  readonly #seen = new Map<string, unknown[]>();
+  /** How many copies it has made of each type of message. */
+  readonly #made = new Map<unknown, number>();
+
+  remember(message: unknown): void {
+    for (const { name, value } of partsOf(message)) {
+      const seen = this.#seen.get(name) ?? [];
+      if (seen.some((other) => isSame(other, value))) continue;
+      this.#seen.set(name, [...seen, value].slice(-valuesKept));
+    }
+  }
+
+  /** Changes the parts of each type of message in turn. */
+  changed(message: unknown): unknown {
+    const { type } = message as { readonly type: unknown };
+    const made = this.#made.get(type) ?? 0;
+    this.#made.set(type, made + 1);
+    const choices = partsOf(message)
+      .map((part) => ({ part, others: this.#othersFor(part) }))
+      .filter(({ others }) => others.length > 0);
+    this.remember(message);
+    const choice = choices[made % choices.length];
+    if (!choice) return message;
+    const { part, others } = choice;
+    // Its type may no longer fit its content, so a further lie must not read it.
+    return asGarbage(
+      part.with(others[Math.floor(made / choices.length) % others.length]) as object,
+    );
+  }
+
+  #othersFor({ name, value }: Part): unknown[] {
+    const earlier = this.#seen.get(name) ?? [];
+    return [...nearTo(value), ...earlier].filter((other) => !isSame(other, value));
+  }
+}
+
+/** Other values of the same form. */
+function nearTo(value: unknown): unknown[] {
+  if (typeof value === 'boolean') return [!value];
+  if (typeof value === 'number') return [value + 1, Math.max(0, value - 1), 0, value + 1_000];
+  if (!Array.isArray(value) || value.length === 0) return [];
+  const [first, ...rest] = value as unknown[];
+  const repeated = value.map(() => first);
+  return rest.length === 0 ? [[], [first, first]] : [[], rest, repeated, value.toReversed()];
+}
+
+/** The type of a message may be exchanged for that of another message with the same fields. */
+function partsOf(message: unknown): Part[] {
+  const { type, ...fields } = message as { readonly type: string };
+  const name = `type of ${Object.keys(fields).toSorted().join(' ')}`;
+  return [
+    ...partsIn({ name: type, value: fields, with: (other) => ({ type, ...(other as object) }) }),
+    { name, value: type, with: (other) => ({ ...fields, type: other }) },
+  ];
+}
+
+/** All parts inside `whole`; of a list only those of the last item. A signed part has none. */
+function partsIn(whole: Part): Part[] {
+  const { name, value } = whole;
+  if (!isObject(value)) return [];
+  if (isSigned(value) || isSignedRequest(value) || isAggregate(value)) return [];
+  const parts: Part[] = Array.isArray(value)
+    ? value.slice(-1).map((last: unknown) => ({
+        name: `${name}[]`,
+        value: last,
+        with: (other) => whole.with(value.with(-1, other)),
+      }))
+    : Object.entries(value).map(([field, inner]) => ({
+        name: `${name}.${field}`,
+        value: inner,
+        with: (other) => whole.with({ ...value, [field]: other }),
+      }));
+  return parts.flatMap((part) => [part, ...partsIn(part)]);
+}
+
+function isObject(value: unknown): value is object {
+  return typeof value === 'object' && value !== null;
+}

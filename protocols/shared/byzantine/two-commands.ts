@@ -1,0 +1,65 @@
+/**
+ * A leader that wants to tell two halves two values needs two waiting commands (PB1, HB1). Clients sign their commands,
+ * so it cannot invent one.
+ */
+import type { Lie } from '#protocols/shared/checking/behaviour.ts';
+import {
+  isQuery,
+  type ClientRequest,
+  type SignedRequest,
+} from '#protocols/shared/contract/client.ts';
+import type { Effect, Event } from '#protocols/shared/contract/replica.ts';
+import type { Timing } from '#protocols/shared/contract/timing.ts';
+import { requestKey, type Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
+
+const timer = 'byzantine second command';
+
+/** Replicas forward their clients' commands in `requests`. */
+interface Message {
+  readonly type: string;
+  readonly requests?: Batch;
+}
+
+/**
+ * Keeps a first command from the honest replica until a second one arrives, or until the others would soon time out.
+ *
+ * @param isIdleLeader whether the honest replica would propose a command at once, and has no other
+ */
+export function waitingForTwo<M extends Message, N>(
+  { electionTicksMin }: Timing,
+  isIdleLeader: () => boolean,
+): Lie<M, N> {
+  const ticks = Math.floor((electionTicksMin * 2) / 3);
+  const held: Event<M>[] = [];
+  return (event, step) => {
+    const release = (): Effect<M, N>[] => held.splice(0).flatMap(firstAlone).flatMap(step);
+    if (event.type === 'timeout' && event.timer === timer) return release();
+    // After a sleep the timer is lost.
+    if (event.type === 'wake') return [...step(event), ...release()];
+    if (commandsIn(event).length === 0 || !isIdleLeader()) return step(event);
+    held.push(event);
+    const hasTwo = new Set(held.flatMap(commandsIn).map(requestKey)).size > 1;
+    if (hasTwo) return [{ type: 'cancelTimer', timer }, ...release()];
+    return held.length > 1 ? [] : [{ type: 'setTimer', timer, ticksMin: ticks, ticksMax: ticks }];
+  };
+}
+
+function commandsIn(event: Event<Message>): readonly ClientRequest[] {
+  if (event.type === 'request') return event.requests.flatMap((one) => (isQuery(one) ? [] : one));
+  return event.type === 'receive' ? (event.message.requests ?? []) : [];
+}
+
+/** Commands that arrive together would share one batch. */
+function firstAlone<M>(event: Event<M>): Event<M>[] {
+  if (event.type !== 'request' || event.requests.length < 2) return [event];
+  const parts = [event.requests.slice(0, 1), event.requests.slice(1)];
+  return parts.map((requests) => ({ ...event, requests }));
+}
+
+/** The other half's batch: the same commands in reverse order, or another waiting command, or none. */
+export function otherBatch(batch: Batch, waiting: Iterable<SignedRequest>): Batch {
+  if (batch.length > 1) return batch.toReversed();
+  const taken = batch.map(requestKey);
+  for (const request of waiting) if (!taken.includes(requestKey(request))) return [request];
+  return [];
+}

@@ -1,0 +1,150 @@
+/**
+ * Lies in the content of messages: small changes, absurd, malformed or forged ones (G5, G6, G14, G16, and the mutator).
+ */
+import type { BehaviourKind } from '#protocols/shared/checking/behaviour.ts';
+import { asGarbage, editSends, send, victimsOf } from './edits.ts';
+import type { Mutator } from './mutator.ts';
+
+type Kind = BehaviourKind<unknown, unknown, unknown>;
+
+/** How many received messages are kept for mutations to borrow from. */
+const heardMax = 64;
+/** Nesting depth, deeper than in any honest message. */
+const depth = 500;
+
+export function words(mutator: Mutator<unknown>): readonly Kind[] {
+  return [
+    impersonate(mutator),
+    malformed(),
+    corruptState(mutator),
+    giantNumber(mutator),
+    mutate(mutator),
+  ];
+}
+
+function impersonate(mutator: Mutator<unknown>): Kind {
+  return {
+    id: 'G5',
+    title: 'Sign with the name of somebody else',
+    forecast: () => 'The signature is false: every receiver refuses the message, and says so.',
+    convictedBy: [],
+    needsSignatures: true,
+    begin: (behaviour, liar) => {
+      const victims = victimsOf(behaviour, liar);
+      return editSends(victims, (message, to) => {
+        const other = liar.voters.find((id) => id !== liar.self && !to.includes(id));
+        const named = other ?? liar.voters.find((id) => id !== liar.self);
+        const forged = named === undefined ? null : mutator.forge(message, named);
+        return [...send(to, message), ...(forged === null ? [] : send(to, forged))];
+      });
+    },
+  };
+}
+
+function malformed(): Kind {
+  return {
+    id: 'G6',
+    title: 'Malformed: not a number, 2^53, nested too deeply',
+    forecast: () => 'Every receiver drops and counts it.',
+    convictedBy: [],
+    begin: (behaviour, liar) => {
+      let turn = 0;
+      return editSends(victimsOf(behaviour, liar), (message, to) => {
+        const fields = Object.entries(message as Record<string, unknown>);
+        const bad = [NaN, 2 ** 53, -1, 'x'.repeat(100_000), nested(depth)][turn++ % 5];
+        const broken = fields.map(([name, value]) => [
+          name,
+          typeof value === 'number' || typeof value === 'object' ? bad : value,
+        ]);
+        return send(to, asGarbage(Object.fromEntries(broken)));
+      });
+    },
+  };
+}
+
+function nested(levels: number): unknown {
+  let value: unknown = 0;
+  for (let i = 0; i < levels; i++) value = [value];
+  return value;
+}
+
+function corruptState(mutator: Mutator<unknown>): Kind {
+  return {
+    id: 'G14',
+    title: 'Send corrupt state to replicas that are behind',
+    forecast: ({ f }) =>
+      f === 0
+        ? 'Replicas that are behind accept it: one such liar is enough.'
+        : 'A quorum signed another digest: the receiver asks someone else.',
+    convictedBy: [],
+    begin: (behaviour, liar) =>
+      editSends(victimsOf(behaviour, liar), (message, to) =>
+        send(to, mutator.corrupt(message) ?? message),
+      ),
+  };
+}
+
+function giantNumber(mutator: Mutator<unknown>): Kind {
+  return {
+    id: 'G16',
+    title: 'A huge number for the term, view, round or slot',
+    forecast: ({ f }) =>
+      f === 0
+        ? 'A replica that adopts it cannot count further, and stops.'
+        : 'Nobody moves for one replica: it takes f + 1.',
+    convictedBy: ['E1', 'E2', 'E7', 'E8', 'E9', 'E10', 'E11', 'E13'],
+    begin: (behaviour, liar) =>
+      editSends(victimsOf(behaviour, liar), (message, to) => [
+        ...send(to, message),
+        ...send(to, mutator.withHugeView(message, liar.self)),
+      ]),
+  };
+}
+
+function mutate(mutator: Mutator<unknown>): Kind {
+  return {
+    id: 'MU1',
+    title: 'Small changes: a number off by one, another’s value, old messages, few receivers',
+    forecast: ({ f, liars }) =>
+      liars <= f && f > 0
+        ? 'Invalid messages are refused; a valid one is one vote of many.'
+        : 'More liars than the protocol tolerates: anything may happen.',
+    convictedBy: [
+      'E1',
+      'E2',
+      'E3',
+      'E4',
+      'E5',
+      'E6',
+      'E7',
+      'E8',
+      'E9',
+      'E10',
+      'E11',
+      'E13',
+      'T1',
+      'T2',
+    ],
+    begin: (behaviour, liar) => {
+      const victims = victimsOf(behaviour, liar);
+      const heard: unknown[] = [];
+      let turn = 0;
+      const edit = editSends<unknown, unknown>(victims, (message, to) => {
+        turn++;
+        const changed = mutator.mutations(message, heard, liar.self);
+        // Every third message stays unchanged; the others get the possible changes in turn.
+        const mutation = changed[Math.floor(turn / 3) % Math.max(1, changed.length)];
+        if (mutation === undefined || turn % 3 === 0) return send(to, message);
+        const some = to.filter((_, i) => (i + turn) % 2 === 0);
+        const others = to.filter((_, i) => (i + turn) % 2 === 1);
+        return [...send(some, mutation), ...send(others, message)];
+      });
+      return (event, step) => {
+        if (event.type === 'receive' && event.from !== liar.self) {
+          heard[turn % heardMax] = event.message;
+        }
+        return edit(event, step);
+      };
+    },
+  };
+}

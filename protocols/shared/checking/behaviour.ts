@@ -1,0 +1,97 @@
+/**
+ * Lies as data: what a replica does instead of following the protocol, to whom, and when. A liar can sign only with its
+ * own key; everyone refuses what it sends in another replica's name.
+ */
+import * as v from 'valibot';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { DurableState, Effect, Event, Replica } from '#protocols/shared/contract/replica.ts';
+import type { Timing } from '#protocols/shared/contract/timing.ts';
+
+const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(limits.integerMax));
+
+const places = v.pipe(
+  v.array(v.pipe(count, v.maxValue(limits.votersMax))),
+  v.maxLength(limits.votersMax),
+);
+
+/** The id of a lie that a person has written. No protocol has it on its menu. */
+export const ownLieId = 'X1';
+/** The length of such a lie: saved runs carry it, and a phone must compile it between two messages. */
+export const lieCharactersMax = 20_000;
+
+export const behaviourSchema = v.strictObject({
+  /** Its id on the menu: `G2`, `PB1`, `RB3`. */
+  what: v.pipe(v.string(), v.regex(/^[A-Z]{1,2}\d{1,2}$/)),
+  /** The victims' places on the roster, from 0; `null`: everybody. */
+  to: v.nullable(places),
+  /** Places of the accomplices (G17): if the liar tells two versions, they hear both. */
+  with: places,
+  /** The terms or views in which it lies, both ends included; `null`: always. */
+  when: v.nullable(v.strictObject({ from: count, until: count })),
+  /** Only with {@link ownLieId}: its TypeScript. It never leaves the liar's tab, except in a saved run. */
+  source: v.exactOptional(v.pipe(v.string(), v.maxLength(lieCharactersMax))),
+});
+export type Behaviour = v.InferOutput<typeof behaviourSchema>;
+
+/**
+ * The lies that others are told of. A written lie counts only once it has changed a message, because it may be honest.
+ * Its source is left out.
+ */
+export function declaredLies(
+  behaviours: readonly Behaviour[],
+  own: { readonly hasLied: boolean },
+): Behaviour[] {
+  return behaviours
+    .filter(({ what }) => what !== ownLieId || own.hasLied)
+    .map(({ source: _source, ...behaviour }) => behaviour);
+}
+
+/** The size of a liar's room, and its liars. */
+export interface LiarsRoom {
+  readonly n: number;
+  /** How many liars the protocol tolerates; 0 for one that tolerates only crashes. */
+  readonly f: number;
+  /** The number of liars including this one. */
+  readonly liars: number;
+}
+
+/** Everything that a lie can use. */
+export interface LiarContext<M, S, N> {
+  readonly self: ReplicaId;
+  /** In the order of the roster. */
+  readonly voters: readonly ReplicaId[];
+  readonly timing: Timing;
+  readonly state: Readonly<S>;
+  /** Creates a second honest replica with the same identity, not yet started. */
+  readonly another: () => Replica<M, S, N>;
+  /** The content of its machine's disk. */
+  readonly durable: () => DurableState;
+}
+
+/** Declared as methods, so that lies about specific messages can be assigned to lists of general lies. */
+interface Acting<M, N> {
+  step(event: Event<M>): readonly Effect<M, N>[];
+  lie(event: Event<M>, step: Acting<M, N>['step']): readonly Effect<M, N>[];
+}
+
+/**
+ * Runs between the host and an honest replica: sees each event, decides when and with what the replica may `step`, and
+ * returns the effects for the host.
+ */
+export type Lie<M, N> = Acting<M, N>['lie'];
+
+/** One line of the menu. */
+export interface BehaviourKind<M, S, N> {
+  readonly id: string;
+  readonly title: string;
+  /** The expected effect in this room, in one sentence. */
+  forecast(room: LiarsRoom): string;
+  /** The kinds of evidence that may convict the liar; empty if the lie is harmless or cannot be proved. */
+  readonly convictedBy: readonly string[];
+  /** Set if it alters what it receives, and then follows the protocol honestly. */
+  readonly mishears?: true;
+  /** Set if it does nothing in a protocol without signatures. A script may still name it there; the menu does not. */
+  readonly needsSignatures?: true;
+  begin(behaviour: Behaviour, liar: LiarContext<M, S, N>): Lie<M, N>;
+}

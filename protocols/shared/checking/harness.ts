@@ -1,0 +1,187 @@
+/** What a protocol provides for tests: its checkers, its classic bugs, and the lies of its replicas. */
+import type * as v from 'valibot';
+import type { BehaviourKind } from './behaviour.ts';
+import type { Checker, DiskOf, Violation } from './checker.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Protocol, ReplicaContext } from '#protocols/shared/contract/protocol.ts';
+import type { Replica } from '#protocols/shared/contract/replica.ts';
+import type { TimingModel } from '#protocols/shared/contract/timing.ts';
+import type { Repeat } from './repeats.ts';
+import type { Scenario } from './scenario.ts';
+import type { Script, ScriptWorld } from './schedule.ts';
+import { ServiceInvariants } from './service-invariants.ts';
+
+/** A classic bug: the honest protocol with a rule or two replaced. */
+export interface Bug<M, S, N> {
+  /** Lowercase words with hyphens. */
+  readonly name: string;
+  /** What the code does wrong, in a sentence. */
+  readonly title: string;
+  /** Who made this mistake, or which rule of the paper it leaves out. */
+  readonly seenIn: string;
+  /** What the bug breaks; a liveness bug shows only after all faults have ended. */
+  readonly breaks: 'safety' | 'liveness';
+  /** The switches that must be on for the bug to show. */
+  readonly switches?: readonly string[];
+  create(context: ReplicaContext, snapshots: ScriptWorld['snapshots']): Replica<M, S, N>;
+  /** Schedules that trigger the bug directly, if random runs rarely find it. */
+  readonly scripts: readonly Script[];
+}
+
+export type Variant<M, S, N> = Pick<Bug<M, S, N>, 'name' | 'title' | 'create'>;
+
+/** The bug or variant of this name, if there is one. */
+export const variantNamed = ({ bugs, variants }: AnyHarness, name: string | null) =>
+  [...bugs, ...variants].find((one) => one.name === name);
+
+/** A state in which bugs live, and which short or calm runs never reach. A campaign counts the runs that reach it. */
+export interface DeepState<S, N> {
+  /** In a few words, for example `a lock opened`. */
+  readonly title: string;
+  /** Whether an honest replica has reached it, if it reports `note` in a step that ends in `state`. */
+  isReachedBy(note: N, state: Readonly<S>): boolean;
+  /** Whether it exists when the switches `on` are on. Absent: always. */
+  existsWith?(on: readonly string[]): boolean;
+}
+
+/** A harness whose messages, state and notes are opaque. */
+export type AnyHarness = TestHarness<unknown, unknown, unknown>;
+
+export interface TestHarness<M, S, N> {
+  readonly protocol: Protocol<M, S, N>;
+  /** Creates an honest replica that takes snapshots as often as the world asks. */
+  create(context: ReplicaContext, snapshots: ScriptWorld['snapshots']): Replica<M, S, N>;
+  /** The names of all its messages, for links that filter by name. */
+  readonly messageNames: readonly string[];
+  /** The names of requests for missing data. A timer may repeat them, an answer must not. */
+  readonly questions: readonly string[];
+  /** The names of the messages that propose a value and begin a phase of votes. */
+  readonly proposals: readonly string[];
+  /** Every number that an answer repeats from its question: rounds, offsets and nonces. */
+  readonly repeats: readonly Repeat<NoInfer<M>>[];
+  readonly deepStates: readonly DeepState<S, N>[];
+  readonly bugs: readonly Bug<M, S, N>[];
+  /** Replaced rules that break nothing. A script names one like a bug. */
+  readonly variants: readonly Variant<M, S, N>[];
+  readonly scenarios: readonly Scenario[];
+  /** The menu of lies. */
+  readonly behaviours: readonly BehaviourKind<M, S, N>[];
+  /** The ids of a dozen lies that the menu shows first. Their titles are in plain words. */
+  readonly cards: readonly string[];
+  /**
+   * The lie that the menu offers first to a leader, and to any other replica. That replica tells it with the next
+   * command or input, without waiting for a fault. Absent: the first card, for both.
+   */
+  readonly firstLies?: { readonly leader: string; readonly other: string };
+  /**
+   * For lies that people write: the digest by which statements name `value`; `null` if `value` is nothing that they
+   * name. Absent: they name only batches and texts.
+   */
+  digestOf?(value: unknown, state: Readonly<S>): string | null;
+  /** Lies that do more damage together: every liar uses all lies of one list. */
+  readonly plots: readonly (readonly string[])[];
+  /** How many of `n` replicas may lie; 0 for a protocol that tolerates only crashes. */
+  liarsTolerated(n: number, on?: readonly string[]): number;
+  /** How many of `n` machines may fail for good while the others make progress. */
+  faultsTolerated(n: number, on?: readonly string[]): number;
+  /** That of its protocol. */
+  readonly timing: TimingModel;
+  /**
+   * How long a client may wait for an answer once all faults have ended, in longest election timeouts (I17).
+   *
+   * @param failed the number of machines that lie, or stay down or cut off
+   */
+  answerTimeoutsMax(failed: number): number;
+  /** Whether its timeouts grow while nothing is decided. A client may then also wait as long as the faults had lasted. */
+  readonly backsOff: boolean;
+  /** If it ends only with probability 1: an instance takes more phases than this in less than one of 10^9 cases. */
+  phasesMax?(n: number, on: readonly string[]): number;
+  /** Whether a crash erases a replica's state when the switches `on` are on. It then counts as failed until it has recovered. */
+  forgets(on: readonly string[]): boolean;
+  /**
+   * Which replicas must follow one leader after all faults have ended. `quorum`: a replica that gave up on a leader
+   * alone may stay without one until others do the same, and only learn their decisions. `none`: the
+   * protocol has no leader.
+   */
+  readonly convergence: 'all' | 'quorum' | 'none';
+  /** Creates a checker for one cluster, used from its first step. */
+  createChecker(diskOf: DiskOf): Checker<M, S, N>;
+  /**
+   * Searches for a livelock of the replicas from `create`: they never decide although every message arrives in time. No
+   * finite run can show that, and random runs rarely meet it. Optional.
+   */
+  findLivelock?(create: Bug<M, S, N>['create']): Violation | null;
+  /** The milestone that the note reports, or `null`. */
+  milestoneOf(note: N): Milestone | null;
+}
+
+/**
+ * - `leader`: a replica became leader
+ * - `snapshotTaken`, `snapshotInstalled`: a snapshot of its own state, or one from another replica
+ * - `membership`: the change in the entry at `index` is committed; several replicas may report it
+ * - `decision`: the instance with the number `index` is decided; the same
+ */
+export type Milestone =
+  | { readonly type: 'leader' | 'snapshotTaken' | 'snapshotInstalled' }
+  | { readonly type: 'membership' | 'decision'; readonly index: number };
+
+/** The harness of `protocol`. Defaults for what `its` leaves out: no liars, and equal state machines (K1). */
+export function harnessOf<M, S, N>(
+  protocol: Protocol<M, S, N>,
+  its: Partial<TestHarness<M, S, N>>,
+): TestHarness<M, S, N> {
+  return {
+    protocol,
+    create: (context) => protocol.create(context),
+    messageNames: typesIn(protocol.message),
+    questions: [],
+    proposals: [],
+    repeats: [],
+    deepStates: [],
+    bugs: [],
+    variants: [],
+    scenarios: [],
+    behaviours: [],
+    cards: [],
+    plots: [],
+    liarsTolerated: () => 0,
+    faultsTolerated: (n, on) => n - protocol.quorum(n, on),
+    timing: protocol.timing ?? 'partially synchronous',
+    answerTimeoutsMax: (failed) => 5 + 3 * failed,
+    backsOff: false,
+    forgets: () => false,
+    convergence: 'all',
+    createChecker: equalStates,
+    milestoneOf: () => null,
+    ...its,
+  };
+}
+
+function equalStates(): Checker<unknown, unknown, unknown> {
+  const service = new ServiceInvariants('K1');
+  return {
+    check(state, effects) {
+      const found: Violation[] = [];
+      service.check((state as { readonly self: ReplicaId }).self, effects, found);
+      return found;
+    },
+    checkSent: () => [],
+    markCrashed: () => undefined,
+    markByzantine: () => undefined,
+  };
+}
+
+/** The message types in a schema that discriminates by `type`. */
+export function typesIn(message: v.GenericSchema): string[] {
+  const { options } = message as unknown as { readonly options: readonly Option[] };
+  const types = options.flatMap((option) => {
+    if ('options' in option) return typesIn(option);
+    const { type } = option.entries;
+    return 'literal' in type ? [type.literal] : type.options;
+  });
+  return [...new Set(types)];
+}
+type Option =
+  | (v.GenericSchema & { readonly options: readonly Option[] })
+  | { readonly entries: { readonly type: TypeSchema } };
+type TypeSchema = { readonly literal: string } | { readonly options: readonly string[] };

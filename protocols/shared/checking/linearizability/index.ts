@@ -1,0 +1,151 @@
+/**
+ * Checks whether one order explains every answer that clients got (I16): Herlihy and Wing's linearizability of the
+ * key-value store. Keys are independent objects, so each is checked alone (locality, §3.3 of their paper), with the
+ * search of Wing and Gong as improved by Lowe ("Testing for linearizability", 2016).
+ *
+ * A key with only `put`, `get`, `cas` and `delete` is a register, for which `search.ts` is fast. `replay.ts` checks
+ * all other keys. Keys that one command uses together are one object.
+ *
+ * What an answer tells the checker:
+ *
+ * | answer | meaning |
+ * |---|---|
+ * | `ok` | executed once, between call and answer, with this result |
+ * | one of `storeErrors` | executed and was refused: changed nothing, and saw the value it reports |
+ * | none | *unknown*: executed at any time after the call, or never |
+ * | `too-many-clients`, `too-many-in-flight`, `forgotten` | unknown: this copy of the request did not execute, but another copy may have, or still may |
+ * | `epoch-ended` | never executed, and never will |
+ *
+ * `tellWitness` in `text.ts` turns a violation into text.
+ *
+ * `stop` belongs to no key and is ignored. A call and an answer in the same tick overlap, since the clock is too coarse
+ * to order them.
+ */
+import type { Result } from '#protocols/shared/contract/client.ts';
+import { type Command, textsIn } from '#protocols/shared/contract/commands.ts';
+import { Budget } from './budget.ts';
+import { stepsOf, isRegisterCommand } from './model.ts';
+import { replayKey, replayedWitness } from './replay.ts';
+import { search } from './search.ts';
+import { smallestWitness, violationIn, type ViolationWitness } from './witness.ts';
+
+/** One line of a history. All times are from one clock; `answeredAt >= calledAt`. */
+export interface HistoryOperation {
+  readonly client: string;
+  readonly command: Command;
+  readonly calledAt: number;
+  /** `null`, like `result`, as long as there is no answer. */
+  readonly answeredAt: number | null;
+  readonly result: Result | null;
+}
+
+export type HistoryVerdict =
+  | { readonly verdict: 'ok' }
+  | ({ readonly verdict: 'violation' } & ViolationWitness)
+  | { readonly verdict: 'unknown'; readonly key: string; readonly why: string };
+
+export interface CheckOptions {
+  /** Search steps for all keys together, plus half as many to show a violation. Ten million take about a second. */
+  readonly stepsMax?: number;
+  /** The content of the store before the first operation. */
+  readonly initial?: ReadonlyMap<string, string>;
+}
+
+const stepsMaxDefault = 20_000_000;
+
+/** The first violation found; else the first undecided key; else `ok`. */
+export function checkLinearizability(
+  history: readonly HistoryOperation[],
+  { stepsMax = stepsMaxDefault, initial = new Map() }: CheckOptions = {},
+): HistoryVerdict {
+  const byKey = operationsByKey(history);
+  const budget = new Budget(stepsMax);
+  let open: HistoryVerdict | null = null;
+  let keysLeft = byKey.size;
+  for (const [key, operations] of byKey) {
+    // An equal share of the remaining budget: easy keys leave more for the others.
+    const share = budget.share(keysLeft--);
+    const isRegister = operations.every(({ command }) => isRegisterCommand(command));
+    const check = isRegister ? checkRegister : checkByReplay;
+    const found = check(key, operations, { initial, share, stepsMax });
+    if (typeof found === 'object') return { verdict: 'violation', ...found };
+    if (found === 'open') {
+      const why = `${operations.length} operations, no answer within ${Math.ceil(share.spent)} steps`;
+      open ??= { verdict: 'unknown', key, why };
+    }
+    budget.spend(share.spent);
+  }
+  return open ?? { verdict: 'ok' };
+}
+
+interface KeyOptions extends Required<CheckOptions> {
+  /** For the search; a witness gets its own budget. */
+  readonly share: Budget;
+}
+
+/** `some`: an order explains every answer. `open`: the budget ran out. */
+type KeyFinding = 'some' | 'open' | ViolationWitness;
+
+function checkRegister(
+  key: string,
+  operations: readonly HistoryOperation[],
+  { initial, share, stepsMax }: KeyOptions,
+): KeyFinding {
+  const steps = stepsOf(operations, initial.get(key) ?? null);
+  // Most orders are found quickly. Otherwise it is usually a violation that one value shows quickly.
+  for (const effort of [share.share(16), share]) {
+    const found = search(steps, effort);
+    const part = violationIn(steps, found, share.share(8));
+    if (part) return smallestWitness(key, part, new Budget(stepsMax / 2));
+    if (found.order === 'some') return 'some';
+  }
+  return 'open';
+}
+
+function checkByReplay(
+  key: string,
+  operations: readonly HistoryOperation[],
+  { initial, share, stepsMax }: KeyOptions,
+): KeyFinding {
+  const found = replayKey(operations, initial, share);
+  if (found.order !== 'none') return found.order;
+  const budget = new Budget(stepsMax / 2);
+  return { key, ...replayedWitness(operations, found.unexplained, { initial, budget }) };
+}
+
+/**
+ * The operations of each key in order of calls; keys in order of their first call. Keys that commands use together
+ * have one list, under one of these keys.
+ */
+export function operationsByKey(
+  history: readonly HistoryOperation[],
+): Map<string, HistoryOperation[]> {
+  const listKeyOf = joinedKeys(history);
+  const byKey = new Map<string, HistoryOperation[]>();
+  for (const operation of [...history].sort((a, b) => a.calledAt - b.calledAt)) {
+    const { command, calledAt, answeredAt } = operation;
+    if (answeredAt !== null && answeredAt < calledAt) throw new Error('answered before the call');
+    const [first] = textsIn(command, 'key');
+    if (first === undefined) continue;
+    const key = listKeyOf(first);
+    const list = byKey.get(key);
+    if (list) list.push(operation);
+    else byKey.set(key, [operation]);
+  }
+  return byKey;
+}
+
+/** Union-find: the function gives the same key for all keys that commands connect. */
+function joinedKeys(history: readonly HistoryOperation[]): (key: string) => string {
+  const parents = new Map<string, string>();
+  const rootOf = (key: string): string => {
+    let root = key;
+    while (parents.has(root)) root = parents.get(root) as string;
+    return root;
+  };
+  for (const { command } of history) {
+    const [first = '', ...others] = textsIn(command, 'key').map(rootOf);
+    for (const other of others) if (other !== first) parents.set(other, first);
+  }
+  return rootOf;
+}

@@ -1,0 +1,148 @@
+/**
+ * The history of one key as steps of a register. Each answered operation tells two things: which value it found, and
+ * which it left. Values are numbered, so that the search compares integers.
+ */
+import { type Result, wasExecuted } from '#protocols/shared/contract/client.ts';
+import type { Command } from '#protocols/shared/contract/commands.ts';
+import type { HistoryOperation } from './index.ts';
+
+/** The content of the key: its value, or `null` if it is absent. */
+export type KeyContent = string | null;
+
+/** `needs` of a step that does not depend on the current value. */
+export const anyValue = -1;
+/** `needs` of a step that no state explains, such as a `put x` answered with `y`. */
+const noValue = -2;
+/** The number of the initial value. */
+export const initialValue = 0;
+
+export interface ModelStep {
+  /** The operation of this step; the last one if it stands for several. */
+  readonly operation: HistoryOperation;
+  /** How many operations did the same, each at some time between `calledAt` and `answeredAt`. */
+  readonly times: number;
+  /** The value it found, or {@link anyValue}. */
+  readonly needs: number;
+  /** The value it left. If it equals `needs`, the step only read. */
+  readonly leaves: number;
+  readonly calledAt: number;
+  /** `null`: it may have happened at any time after the call, or never. Otherwise an order must explain it. */
+  readonly answeredAt: number | null;
+}
+
+/** A step with an answer. */
+export type Required = ModelStep & { readonly answeredAt: number };
+
+/** The commands that this model knows. `replay.ts` checks a key that has any other. */
+const registerOps = ['put', 'get', 'cas', 'delete'] as const;
+type RegisterCommand = Extract<Command, { op: (typeof registerOps)[number] }>;
+
+export const isRegisterCommand = (command: Command): command is RegisterCommand =>
+  registerOps.some((op) => op === command.op);
+
+/** `needs` is `undefined` if the operation does not depend on the current value. */
+type Effect = { readonly needs: KeyContent | undefined; readonly leaves: KeyContent };
+
+/** Converts the `operations` of one key, in order of calls. Leaves out those without any effect that can be seen. */
+export function stepsOf(operations: readonly HistoryOperation[], initial: KeyContent): ModelStep[] {
+  const numbers = new Map<KeyContent, number>([[initial, initialValue]]);
+  const numberOf = (value: KeyContent): number => {
+    const number = numbers.get(value) ?? numbers.size;
+    numbers.set(value, number);
+    return number;
+  };
+  return operations.flatMap((operation) => {
+    const { calledAt, result } = operation;
+    const command = operation.command as RegisterCommand;
+    const answer = answerOf(operation);
+    if (!answer && (command.op === 'get' || neverExecutes(result))) return [];
+    const effect = answer ? effectSeen(command, answer.result) : effectOf(command);
+    const needs = effect?.needs === undefined ? anyValue : numberOf(effect.needs);
+    return {
+      operation,
+      times: 1,
+      needs: effect ? needs : noValue,
+      leaves: effect ? numberOf(effect.leaves) : noValue,
+      calledAt,
+      answeredAt: answer?.at ?? null,
+    };
+  });
+}
+
+/** The answer, if it tells which value the operation found; see the table in `index.ts`. */
+export function answerOf({ answeredAt: at, result }: HistoryOperation) {
+  return at !== null && result !== null && wasExecuted(result) ? { at, result } : null;
+}
+
+export function neverExecutes(result: Result | null): boolean {
+  return result !== null && !result.ok && result.error === 'epoch-ended';
+}
+
+/** What `command` did, judging by its answer; `null` if it can never get that answer. */
+function effectSeen(command: RegisterCommand, result: Result): Effect | null {
+  const { value } = result;
+  if (!result.ok) {
+    if (command.op !== 'put' && command.op !== 'cas') return null;
+    const matched = command.op === 'put' || command.expected === value;
+    const mayRefuse = result.error === (matched ? 'state-full' : 'cas-mismatch');
+    return mayRefuse ? { needs: value, leaves: value } : null;
+  }
+  switch (command.op) {
+    case 'get':
+      return { needs: value, leaves: value };
+    case 'delete':
+      return { needs: value, leaves: null };
+    case 'put':
+    case 'cas':
+      return value === command.value ? effectOf(command) : null;
+  }
+}
+
+/** What a write does if it takes effect. */
+function effectOf(command: RegisterCommand): Effect {
+  switch (command.op) {
+    case 'cas':
+      return { needs: command.expected, leaves: command.value };
+    case 'put':
+      return { needs: undefined, leaves: command.value };
+    case 'get':
+    case 'delete':
+      return { needs: undefined, leaves: null };
+  }
+}
+
+/**
+ * Splits merged steps into single ones. Of many equal writes in one period, only as many matter as there are steps that
+ * may have found the value, plus one that remains.
+ */
+export function apart(steps: readonly ModelStep[]): readonly ModelStep[] {
+  return steps.flatMap((step) => {
+    if (step.times === 1) return step;
+    const last = step.answeredAt ?? Infinity;
+    const found = steps.filter(({ needs, calledAt }) => needs === step.leaves && calledAt <= last);
+    return Array.from({ length: Math.min(step.times, found.length + 1) }, () => step);
+  });
+}
+
+/** Whether the step only read. */
+export function onlyLooked({ needs, leaves }: ModelStep): boolean {
+  return needs === leaves;
+}
+
+export function isRequired(step: ModelStep): step is Required {
+  return step.answeredAt !== null;
+}
+
+/**
+ * Removes unanswered steps that explain nothing: a write whose value nobody needs may as well not have happened. A
+ * chain of unanswered compare-and-swaps is checked from its end backwards.
+ */
+export function withoutUseless(steps: readonly ModelStep[]): ModelStep[] {
+  const unknown = steps.filter((step) => !isRequired(step) && !onlyLooked(step));
+  const needed = new Set(steps.filter(isRequired).map(({ needs }) => needs));
+  for (let before = -1; before < needed.size;) {
+    before = needed.size;
+    for (const { needs, leaves } of unknown) if (needed.has(leaves)) needed.add(needs);
+  }
+  return steps.filter((step) => isRequired(step) || (!onlyLooked(step) && needed.has(step.leaves)));
+}

@@ -1,0 +1,152 @@
+/**
+ * Wing and Gong's search for any commands: it executes them as the store does, so a new command needs no model of its
+ * own. It remembers configurations as Lowe does, but lacks the rules that make `search.ts` fast for a register.
+ */
+import {
+  definitionOf,
+  executionOf,
+  type StoreCommand,
+  textsIn,
+} from '#protocols/shared/contract/commands.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import type { Budget } from './budget.ts';
+import type { HistoryOperation } from './index.ts';
+import { answerOf, neverExecutes } from './model.ts';
+import { rowsMax, type ViolationWitness } from './witness.ts';
+
+/** The values of the keys; `null`: absent. */
+type Values = ReadonlyMap<string, string | null>;
+
+/** A point of the search: of the operations before `next`, all have executed except the `pending` ones. */
+interface Configuration {
+  readonly next: number;
+  readonly pending: readonly number[];
+  readonly values: Values;
+}
+
+/** Whether some order explains every answer. If none does, no order gets beyond the answer of `unexplained`. */
+export type KeyReplay =
+  | { readonly order: 'some' | 'open' }
+  | { readonly order: 'none'; readonly unexplained: HistoryOperation };
+
+/** Characters of values that cost as much as one step of the search. */
+const charactersPerStep = 64;
+
+const commandOf = ({ command }: HistoryOperation) => command as StoreCommand;
+const onlyReads = (operation: HistoryOperation): boolean =>
+  definitionOf(commandOf(operation).op).onlyReads === true;
+/** An operation without a useful answer may execute at any later time, or never. */
+const deadlineOf = (operation: HistoryOperation): number => answerOf(operation)?.at ?? Infinity;
+
+/** Searches an order for the operations of `history`, given in order of calls. */
+export function replayKey(
+  history: readonly HistoryOperation[],
+  initial: ReadonlyMap<string, string>,
+  budget: Budget,
+): KeyReplay {
+  const operations = history.filter(matters);
+  const deadlines = operations.map(deadlineOf);
+  const keys = new Set(operations.flatMap(({ command }) => textsIn(command, 'key')));
+  const first = new Map([...keys].map((key) => [key, initial.get(key) ?? null]));
+  const stack: Configuration[] = [{ next: 0, pending: [], values: first }];
+  const seen = new Set<string>();
+  let furthest: HistoryOperation | null = null;
+  for (let top = stack.pop(); top; top = stack.pop()) {
+    if (budget.isSpent) return { order: 'open' };
+    const { next, pending, horizon } = admitted(top, operations, deadlines);
+    if (horizon === Infinity) return { order: 'some' };
+    const name = `${next} ${pending.join()} ${JSON.stringify([...top.values.values()])}`;
+    budget.spend(pending.length + name.length / charactersPerStep);
+    if (seen.has(name)) continue;
+    seen.add(name);
+    if (!furthest || horizon > deadlineOf(furthest)) {
+      furthest = operations[pending.find((i) => deadlines[i] === horizon) as number] ?? null;
+    }
+    const moves = movesFrom({ next, pending, values: top.values }, operations);
+    budget.spend(moves.length * pending.length);
+    stack.push(...moves.reverse());
+  }
+  return { order: 'none', unexplained: furthest as HistoryOperation };
+}
+
+/** Whether an order must explain the operation, or may need it to explain another one. */
+function matters(operation: HistoryOperation): boolean {
+  if (answerOf(operation)) return true;
+  return !onlyReads(operation) && !neverExecutes(operation.result);
+}
+
+/** Adds the operations that were called by the `horizon`: the earliest answer that is not yet explained. */
+function admitted(
+  from: Configuration,
+  operations: readonly HistoryOperation[],
+  deadlines: readonly number[],
+) {
+  const pending = [...from.pending];
+  let horizon = pending.reduce((least, i) => Math.min(least, deadlines[i] as number), Infinity);
+  let { next } = from;
+  for (; next < operations.length; next++) {
+    if ((operations[next] as HistoryOperation).calledAt > horizon) break;
+    pending.push(next);
+    horizon = Math.min(horizon, deadlines[next] as number);
+  }
+  return { next, pending, horizon };
+}
+
+/** The configurations after each pending operation that can execute now; those with an answer first. */
+function movesFrom(
+  { next, pending, values }: Configuration,
+  operations: readonly HistoryOperation[],
+): Configuration[] {
+  const answered: Configuration[] = [];
+  const unanswered: Configuration[] = [];
+  for (const i of pending) {
+    const operation = operations[i] as HistoryOperation;
+    const after = valuesAfter(operation, values);
+    if (!after) continue;
+    const move = { next, pending: pending.filter((other) => other !== i), values: after };
+    // A read that finds its value is taken at once: waiting can only make it harder.
+    if (onlyReads(operation)) return [move];
+    (answerOf(operation) ? answered : unanswered).push(move);
+  }
+  return [...answered, ...unanswered];
+}
+
+/** `null` if the operation would get another answer than it got. */
+function valuesAfter(operation: HistoryOperation, values: Values): Values | null {
+  const read = (key: string): string | null => values.get(key) ?? null;
+  const { result, writes } = executionOf(commandOf(operation), read);
+  const given = answerOf(operation)?.result;
+  // Whether the store is full depends on all other keys too, so any write may get this answer.
+  if (given && !given.ok && given.error === 'state-full') {
+    return writes[0] && read(writes[0].key) === given.value ? values : null;
+  }
+  if (given && !isSame(given, result)) return null;
+  const after = new Map(values);
+  for (const { key, value } of writes) after.set(key, value);
+  return after;
+}
+
+/** The operations up to the answer that `replayKey` could not explain, without the reads that the proof does not need. */
+export function replayedWitness(
+  history: readonly HistoryOperation[],
+  unexplained: HistoryOperation,
+  { initial, budget }: { readonly initial: ReadonlyMap<string, string>; readonly budget: Budget },
+): Omit<ViolationWitness, 'key'> {
+  const end = deadlineOf(unexplained);
+  let left = history.filter((operation) => matters(operation) && operation.calledAt <= end);
+  for (const read of left.filter((one) => onlyReads(one) && one !== unexplained).reverse()) {
+    if (budget.isSpent) break;
+    const less = left.filter((operation) => operation !== read);
+    budget.spend(less.length);
+    const found = replayKey(less, initial, budget);
+    if (found.order === 'none' && found.unexplained === unexplained) left = less;
+  }
+  const last = left.filter((operation) => operation !== unexplained).slice(1 - rowsMax);
+  const witness = [...last, unexplained].sort((a, b) => a.calledAt - b.calledAt);
+  return {
+    witness,
+    times: witness.map(() => 1),
+    others: left.length - witness.length,
+    unexplained,
+  };
+}

@@ -1,0 +1,122 @@
+/** Describes a violation for people: who did what when, and which answer cannot be explained. */
+import { type Result, wasExecuted } from '#protocols/shared/contract/client.ts';
+import { describeCommand } from '#protocols/shared/contract/command-text.ts';
+import {
+  type Command,
+  fieldIn,
+  fieldsOf,
+  isStoreError,
+  storeErrors,
+  textsIn,
+} from '#protocols/shared/contract/commands.ts';
+import type { HistoryOperation } from './index.ts';
+import type { ViolationWitness } from './witness.ts';
+
+/**
+ * One line for each operation, in order of calls:
+ *
+ *     No order of these operations explains every answer for the key "x":
+ *       Ana  10–20  put "1"  → done
+ *       Ben  30–40  get      → nothing  ← cannot be explained
+ *
+ * A line that stands for many says so: `(the last of 968 that wrote "1")`.
+ *
+ * @param nameOf what a client is called; its id by default
+ */
+export function tellWitness(
+  witness: ViolationWitness,
+  nameOf: (client: string) => string = (client) => client,
+): string {
+  const told = tellOperations(witness);
+  const rows = told.map(({ client, calledAt, answeredAt, command, answer }) => [
+    nameOf(client),
+    `${calledAt}–${answeredAt ?? ''}`,
+    command,
+    `→ ${answer}`,
+  ]);
+  const widths = rows.reduce<number[]>(
+    (most, row) => row.map((cell, i) => Math.max(most[i] ?? 0, cell.length)),
+    [],
+  );
+  const lines = rows.map((row, i) => {
+    const { isUnexplained = false, count = '' } = told[i] ?? {};
+    const mark = isUnexplained ? '  ← cannot be explained' : '';
+    const many = count === '' ? '' : `  (${count})`;
+    const cells = row.map((cell, k) => cell.padEnd(widths[k] ?? 0)).join('  ');
+    return `  ${cells}${mark}${many}`.trimEnd();
+  });
+  const others = witness.others > 0 ? [`  and ${witness.others} more`] : [];
+  return [`${tellViolation(witness)}:`, ...lines, ...others].join('\n');
+}
+
+/** `No order of these operations explains every answer for the key "x"`. */
+export function tellViolation({ key }: ViolationWitness): string {
+  return `No order of these operations explains every answer for the key ${quote(key)}`;
+}
+
+/** An operation of a witness as text. */
+export interface ToldOperation extends Pick<
+  HistoryOperation,
+  'client' | 'calledAt' | 'answeredAt'
+> {
+  /** `put "1"` */
+  readonly command: string;
+  /** `done`, `no answer`, or what was found. */
+  readonly answer: string;
+  /** `the last of 968 that wrote "1"`; empty if it stands only for itself. */
+  readonly count: string;
+  readonly isUnexplained: boolean;
+}
+
+/** In order of calls. */
+export function tellOperations({ witness, times, unexplained }: ViolationWitness): ToldOperation[] {
+  return witness.map((operation, i) => {
+    const { client, calledAt, answeredAt, command } = operation;
+    const many = times[i] ?? 1;
+    return {
+      client,
+      calledAt,
+      answeredAt,
+      command: tellCommand(command),
+      answer: tellAnswer(operation),
+      count: many > 1 ? `the last of ${many} that ${tellDeed(operation)}` : '',
+      isUnexplained: operation === unexplained,
+    };
+  });
+}
+
+/** What all operations counted with this one did. Only those of a register are counted. */
+function tellDeed({ command, result }: HistoryOperation): string {
+  const written = command.op === 'put' || command.op === 'cas' ? quote(command.value) : null;
+  if (result === null || !wasExecuted(result)) {
+    return written === null ? 'may have deleted it' : `may have written ${written}`;
+  }
+  if (result.ok && written !== null) return `wrote ${written}`;
+  if (command.op === 'delete' && result.value !== null) return 'deleted it';
+  return `found ${quote(result.value)}`;
+}
+
+/** Without its key, which the title names. A command with several keys is told in full. */
+function tellCommand(command: Command): string {
+  if (textsIn(command, 'key').length > 1) return describeCommand(command);
+  const values = fieldsOf(command.op)
+    .filter(({ holds }) => holds === 'value')
+    .map(({ name }) => quote(fieldIn(command, name)));
+  return `${command.op} ${values.join(' to ')}`.trimEnd();
+}
+
+function tellAnswer({ command, result }: HistoryOperation): string {
+  if (result === null) return 'no answer';
+  if (!result.ok) return tellRefusal(result);
+  if (command.op === 'put' || command.op === 'cas') return 'done';
+  return quote(result.value);
+}
+
+function tellRefusal({ error, value }: Extract<Result, { ok: false }>): string {
+  if (error === 'cas-mismatch') return `mismatch, holds ${quote(value)}`;
+  return isStoreError(error) ? storeErrors[error].says : error;
+}
+
+function quote(text: unknown): string {
+  return text === null ? 'nothing' : JSON.stringify(text);
+}

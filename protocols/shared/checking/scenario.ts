@@ -1,0 +1,45 @@
+/** Scripts with captions, for people who watch them. They stop where there is something to see. */
+import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { Script, ScriptStep } from './schedule.ts';
+
+export interface Stop {
+  readonly at: Ticks;
+  /** A few words for its button. */
+  readonly title: string;
+  /** All steps of another ending to which this stop belongs; absent: it belongs to the script itself. */
+  readonly steps?: readonly ScriptStep[];
+  /** What there is to see at this moment, in a sentence or two. */
+  readonly text: string;
+}
+
+/** One way to play the script. */
+export interface Version {
+  /** `With the rule`; empty if there is only one. */
+  readonly title: string;
+  /** The planted bug of all replicas; `null`: they are honest. */
+  readonly bug: string | null;
+  /** In the order of time. */
+  readonly stops: readonly Stop[];
+}
+
+export interface Task {
+  readonly text: string;
+  /** Gets the replicas by machine. Absent in the last task, which says what was learned. */
+  readonly isDone?: (replicas: readonly (ReplicaSummary | null)[]) => boolean;
+}
+
+export interface Scenario {
+  /** Lowercase words with hyphens. Part of its address, so it never changes. */
+  readonly name: string;
+  /** What it is about, in a few words. */
+  readonly title: string;
+  /** The caption before anything has happened. */
+  readonly intro?: string;
+  readonly script: Script;
+  /** It opens with the ring and the protocol's picture, even if time stands still in its script. */
+  readonly showsPicture?: true;
+  /** For a scenario that people play themselves: what to do, in order. */
+  readonly tasks?: readonly Task[];
+  readonly versions: readonly Version[];
+}

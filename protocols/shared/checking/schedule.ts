@@ -1,0 +1,302 @@
+/**
+ * Schedules: external events of a simulated cluster as data. They are drawn from a seed, written by hand, or left over
+ * after a failing run was shortened. Times are ticks of the simulated world. Machines are numbered from 0 in the order
+ * of the roster, clients from 0; in network addresses, clients come after the machines.
+ */
+import * as v from 'valibot';
+import { commandSchema, readModes, replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { behaviourSchema } from './behaviour.ts';
+import { clockSchema } from '#protocols/shared/contract/device-clock.ts';
+import { diskFaultSchema } from '#protocols/shared/contract/disk-fault.ts';
+import { bitSchema } from '#protocols/shared/contract/instances.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { serviceSnapshotSchema } from '#protocols/shared/contract/service.ts';
+import { paceSchema } from '#protocols/shared/contract/timing.ts';
+
+const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(limits.integerMax));
+const signed = v.pipe(v.number(), v.safeInteger());
+const machine = v.pipe(count, v.maxValue(2 * limits.votersMax));
+const machines = v.pipe(v.array(machine), v.maxLength(2 * limits.votersMax));
+const at = count;
+const perMille = v.pipe(count, v.maxValue(1_000));
+
+/** Faults of one direction of a link: delays in ticks, and how many of 1,000 packets the others hit. */
+const pathFaults = {
+  delay: count,
+  jitter: count,
+  loss: perMille,
+  duplicate: perMille,
+  reorder: perMille,
+};
+export type PathFaults = Readonly<Record<keyof typeof pathFaults, number>>;
+
+/**
+ * - `request`: client `client` sends `command`
+ * - `flood`: it writes `texts` values at once, each as long as allowed
+ * - `writer`: from now on the client keeps writing, with a pause of `pauseTicks` after each answer; `null` stops it, and
+ *   so does `heal`. In a protocol without a log, machines get random inputs instead. A world has one such client
+ * - `query`: the client reads `key` outside the log, in mode `index` by default
+ * - `vanish`: the client is gone for good, and a new one takes its place (F21)
+ * - `transfer`, `membership`: the person at a machine transfers leadership, or changes who votes (F19)
+ * - `propose`, `toss`: the person at a machine gives its input for its open instance, or flips the coin that it waits for
+ * - `flips`: the next flips of the machine give these values; later ones come from the seed again
+ * - `crash`: the memory is lost; a write in progress is lost, torn, or just completed (F11, F15)
+ * - `restart`: the machine starts with what is on its disk (F11)
+ * - `lose`: the disk is lost or damaged. The replica forgot its promises, so it must stay away (F16, F17)
+ * - `pause`, `wake`: the machine is suspended and resumed (F12)
+ * - `slow`: everything on the machine takes `ticks` longer; 0 ends it (F13)
+ * - `jump`: the machine's clock jumps forward (F14)
+ * - `drift`: its clock runs faster by this many millionths, or slower if negative (F14)
+ * - `clock`: the person at a machine sets its clock, for its replica and its client (CK1). It comes on top of a `drift`,
+ *   and lasts through crashes and freezes
+ * - `disk`: the person at a machine makes its disk slow or lying, or repairs it with `null` (DK1). It lasts through crashes
+ * - `turn`: the machine starts a lie in addition to its current ones; `null`: it stops lying
+ * - `cut`: nothing passes from any of `from` to any of `to`, nor back if `bothWays` (F7, F8)
+ * - `mend`: undoes `cut`
+ * - `clog`: messages from one machine to the other wait for `ticks` (F5, F10)
+ * - `filter`: drops messages of one name between two machines; `null` stands for all (F9)
+ * - `unfilter`: removes all filters and blocks
+ * - `block`: for `ticks`, messages of these names are lost when they arrive from any of `from` at any of `to`; `null`
+ *   stands for all names
+ * - `echo`: the packets sent from one endpoint to the other in the ticks `since` to `until` arrive now, also if they were
+ *   lost, and also across a cut. The network remembers at least the last 400 packets of a path
+ * - `calm`: from now on the network loses, duplicates and delays nothing unusual
+ * - `link`: replaces the cuts between `machine` and `peers`, and the faults of what `machine` sends there. As in a room,
+ *   this also hits the clients of both: client i belongs to machine i
+ * - `freeze`, `unfreeze`: in between, all clocks stand still and packets between machines wait; disks still write.
+ *   `unfreeze` also ends every `drift`
+ * - `deliver`, `drop`, `repeat`: one packet on its way arrives now, is lost, or gets a copy. It is the `nth` from one
+ *   machine to the other, counted from 0 in the order of sending
+ * - `pick`: one message on its way arrives now, or is lost: the oldest from one machine to the other that has all the
+ *   fields of `where`. Of nested fields with one name, the outermost counts. The rest of its packet stays on its way
+ * - `hold`, `release`: in between, that packet does not arrive by itself
+ * - `deliverAll`: during a freeze, packets that are not held arrive until the next step, and so do the answers
+ * - `dropAll`: all packets between machines that are not held are lost
+ * - `ring`: a running timer of the machine expires now
+ * - `retry`: the client repeats its unanswered requests now
+ * - `heal`: all faults end for good in the `core`, which must come to rest (I17, F26). With `writeEvery`, the clients
+ *   take turns to write every so many ticks until the core is level; it needs to rest only then. With `isTangled`,
+ *   machines outside may have any links to the core, and even lead it: then only the clients' answers count
+ */
+export const stepSchema = v.variant('type', [
+  v.strictObject({ type: v.literal('request'), at, client: count, command: commandSchema }),
+  v.strictObject({
+    type: v.literal('flood'),
+    at,
+    client: count,
+    texts: v.pipe(count, v.maxValue(limits.requestsPerMessageMax)),
+  }),
+  v.strictObject({ type: v.literal('writer'), at, client: count, pauseTicks: v.nullable(count) }),
+  v.strictObject({
+    type: v.literal('query'),
+    at,
+    client: count,
+    key: v.string(),
+    read: v.optional(v.picklist(readModes)),
+  }),
+  v.strictObject({ type: v.literal('vanish'), at, client: count }),
+  v.strictObject({ type: v.literal('propose'), at, machine, value: bitSchema }),
+  v.strictObject({ type: v.literal('toss'), at, machine }),
+  v.strictObject({ type: v.literal('flips'), at, machine, values: v.array(count) }),
+  v.strictObject({ type: v.literal('transfer'), at, machine, to: machine }),
+  v.strictObject({
+    type: v.literal('membership'),
+    at,
+    machine,
+    voters: machines,
+    learners: machines,
+  }),
+  v.strictObject({
+    type: v.literal('crash'),
+    at,
+    machine,
+    write: v.picklist(['lost', 'torn', 'kept']),
+  }),
+  v.strictObject({ type: v.literal('restart'), at, machine }),
+  v.strictObject({ type: v.literal('lose'), at, machine }),
+  v.strictObject({ type: v.literal('pause'), at, machine }),
+  v.strictObject({ type: v.literal('wake'), at, machine }),
+  v.strictObject({ type: v.literal('slow'), at, machine, ticks: count }),
+  v.strictObject({ type: v.literal('jump'), at, machine, ticks: count }),
+  v.strictObject({ type: v.literal('drift'), at, machine, millionths: signed }),
+  v.strictObject({ type: v.literal('clock'), at, machine, clock: clockSchema }),
+  v.strictObject({ type: v.literal('disk'), at, machine, disk: diskFaultSchema }),
+  v.strictObject({
+    type: v.literal('turn'),
+    at,
+    machine,
+    behaviour: v.nullable(behaviourSchema),
+  }),
+  v.strictObject({
+    type: v.literal('cut'),
+    at,
+    from: machines,
+    to: machines,
+    bothWays: v.boolean(),
+  }),
+  v.strictObject({ type: v.literal('mend'), at, from: machines, to: machines }),
+  v.strictObject({ type: v.literal('clog'), at, from: machine, to: machine, ticks: count }),
+  v.strictObject({
+    type: v.literal('filter'),
+    at,
+    from: v.nullable(machine),
+    to: v.nullable(machine),
+    message: v.string(),
+  }),
+  v.strictObject({ type: v.literal('unfilter'), at }),
+  v.strictObject({
+    type: v.literal('block'),
+    at,
+    from: machines,
+    to: machines,
+    messages: v.nullable(v.array(v.string())),
+    ticks: count,
+  }),
+  v.strictObject({ type: v.literal('echo'), at, from: machine, to: machine, since: at, until: at }),
+  v.strictObject({ type: v.literal('calm'), at }),
+  v.strictObject({
+    type: v.literal('link'),
+    at,
+    machine,
+    peers: machines,
+    cut: v.nullable(v.picklist(['both', 'out', 'in'])),
+    faults: v.nullable(v.strictObject(pathFaults)),
+  }),
+  v.strictObject({ type: v.picklist(['freeze', 'unfreeze', 'deliverAll', 'dropAll']), at }),
+  v.strictObject({
+    type: v.picklist(['deliver', 'drop', 'repeat', 'hold', 'release']),
+    at,
+    from: machine,
+    to: machine,
+    nth: count,
+  }),
+  v.strictObject({
+    type: v.literal('pick'),
+    at,
+    from: machine,
+    to: machine,
+    where: v.record(v.string(), v.unknown()),
+    fate: v.picklist(['deliver', 'drop']),
+  }),
+  v.strictObject({ type: v.literal('ring'), at, machine, timer: v.string() }),
+  v.strictObject({ type: v.literal('retry'), at, client: count }),
+  v.strictObject({
+    type: v.literal('heal'),
+    at,
+    core: machines,
+    writeEvery: v.optional(v.pipe(count, v.minValue(1))),
+    isTangled: v.optional(v.boolean()),
+  }),
+]);
+export type ScriptStep = v.InferOutput<typeof stepSchema>;
+
+/** A step without its time. */
+export type ScriptAction = ScriptStep extends infer S
+  ? S extends ScriptStep
+    ? Omit<S, 'at'>
+    : never
+  : never;
+
+/** `actions` as steps at tick `at`. */
+export const stepsAt = (at: number, ...actions: readonly ScriptAction[]): ScriptStep[] =>
+  actions.map((action) => ({ ...action, at }));
+
+/** What one replica of a real room had done before the simulation begins. */
+const pastLifeSchema = v.strictObject({
+  id: replicaIdSchema,
+  /** How often it had started. */
+  incarnation: count,
+  /** Since its last start: the events of its core as JSON, and each change of its lies. */
+  inputs: v.array(
+    v.union([
+      v.strictObject({ event: v.looseObject({ type: v.string() }) }),
+      v.strictObject({ lies: v.array(behaviourSchema) }),
+    ]),
+  ),
+  /** Its messages that were still on their way. */
+  sent: v.array(v.strictObject({ to: replicaIdSchema, message: v.unknown() })),
+});
+export type PastLife = v.InferOutput<typeof pastLifeSchema>;
+
+/** The simulated world of a schedule. Everything random is drawn from the seed. */
+export const worldSchema = v.strictObject({
+  seed: count,
+  nodes: v.pipe(count, v.minValue(1), v.maxValue(limits.votersMax)),
+  /** The last so many `nodes` are not in the first configuration; they may be added later. */
+  newcomers: v.optional(count, 0),
+  clients: v.pipe(count, v.minValue(1), v.maxValue(limits.votersMax)),
+  network: v.strictObject({
+    /** Every packet takes `delayMin` plus an exponentially distributed time with mean `delayMean` (F1). */
+    delayMin: count,
+    delayMean: count,
+    /** Of 1,000 packets, how many are lost (F2), and how many are duplicated (F3). */
+    lossPerMille: perMille,
+    repeatPerMille: perMille,
+    /** Packets in flight from one machine to another; any more are lost (F6). 0: no limit. */
+    pathCapacity: count,
+  }),
+  disk: v.strictObject({
+    /** A durable write takes `delayMin` plus an exponentially distributed time with mean `delayMean`. */
+    delayMin: count,
+    delayMean: count,
+    /**
+     * All disks report "written" this many ticks too early, which breaks the assumptions of every protocol. 0: never.
+     * Stored scripts have this field; new ones use the step `disk`.
+     */
+    lieTicks: count,
+  }),
+  snapshots: v.strictObject({
+    /** A replica takes a snapshot after this many entries. 0: as the protocol decides, which is rare in short runs. */
+    every: count,
+    /** This many entries before the snapshot stay in the log. */
+    kept: count,
+  }),
+  /** Each value is padded to a length of its own below this; most stay short. 0: no padding. */
+  charactersMax: v.optional(v.pipe(count, v.maxValue(limits.valueCharactersMax)), 0),
+  /** Of 1,000 messages of a client, how many also go to a second replica (F21). */
+  clientRepeatPerMille: perMille,
+  /** The protocol's switches that are on, by name. */
+  switches: v.optional(v.array(v.string()), []),
+  /** The timeouts, and the extra delay between machines; `fast` by default. */
+  pace: v.exactOptional(paceSchema),
+  /**
+   * Whether a random timeout depends only on its machine and roughly on the time at which it is set. Otherwise it
+   * depends on how many timers were set before, so removing one step of a script changes who wins all later elections.
+   */
+  hasSteadyTimers: v.exactOptional(v.boolean()),
+  /** What screens call the machines; `S1`, `S2` … by default. */
+  names: v.exactOptional(v.array(v.pipe(v.string(), v.maxLength(256)))),
+  /** The world continues a real room: the initial state of its epoch, and one life for each machine. */
+  past: v.exactOptional(
+    v.strictObject({ base: v.nullable(serviceSnapshotSchema), lives: v.array(pastLifeSchema) }),
+  ),
+});
+export type ScriptWorld = v.InferOutput<typeof worldSchema>;
+
+/** Three machines and one client; only the election timers are random. */
+export const quietWorld: ScriptWorld = {
+  seed: 1,
+  nodes: 3,
+  newcomers: 0,
+  clients: 1,
+  network: { delayMin: 2, delayMean: 0, lossPerMille: 0, repeatPerMille: 0, pathCapacity: 0 },
+  disk: { delayMin: 1, delayMean: 0, lieTicks: 0 },
+  snapshots: { every: 0, kept: 0 },
+  charactersMax: 0,
+  clientRepeatPerMille: 0,
+  switches: [],
+};
+
+/** A repeatable run: the world, and all external events in it. */
+export const scriptSchema = v.strictObject({
+  /** What the run shows, in one sentence. */
+  title: v.string(),
+  protocol: v.string(),
+  /** The planted bug that it was found with; `null` for the honest protocol. */
+  bug: v.nullable(v.string()),
+  world: worldSchema,
+  steps: v.array(stepSchema),
+  /** The run ends at this tick, or when a `heal` has succeeded. */
+  until: count,
+});
+export type Script = v.InferOutput<typeof scriptSchema>;

@@ -1,0 +1,67 @@
+/** Invariants of execution: all replicas get the same results, and each client request has one outcome. */
+import type { Violation } from './checker.ts';
+import type { Command } from '#protocols/shared/contract/commands.ts';
+import { wasExecuted, type ClientReply, type Result } from '#protocols/shared/contract/client.ts';
+import type { ClientId, ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Effect } from '#protocols/shared/contract/replica.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+
+type Done = Extract<ClientReply, { type: 'done' }>;
+
+/** Adds violations to `found`. */
+export class ServiceInvariants {
+  readonly #applied: { readonly command: Command | null; readonly result: Result }[] = [];
+  /** By client and `seq`. */
+  readonly #answered = new Map<ClientId, Map<number, Done>>();
+  readonly #snapshots = new Map<number, unknown>();
+  readonly #invariant: string;
+
+  /** @param invariant the id of the invariant in the protocol's README */
+  constructor(invariant: string) {
+    this.#invariant = invariant;
+  }
+
+  /** Checks that every index has the same command and result everywhere, and every request one outcome. */
+  check(self: ReplicaId, effects: readonly Effect<unknown, unknown>[], found: Violation[]): void {
+    for (const effect of effects) {
+      if (effect.type === 'apply') {
+        const known = (this.#applied[effect.index - 1] ??= effect);
+        const same = isSame(known.command, effect.command) && isSame(known.result, effect.result);
+        if (!same)
+          found.push({
+            id: this.#invariant,
+            text: `${self} applied something else at ${effect.index}`,
+          });
+      } else if (effect.type === 'reply' && effect.reply.type === 'done') {
+        // A tentative result may be undone, so it is no outcome yet.
+        if (effect.reply.tentative !== undefined) continue;
+        this.#checkAnswer(effect.to, effect.reply, found);
+      }
+    }
+  }
+
+  /** Checks that all snapshots up to one index are equal. */
+  checkSnapshot(self: ReplicaId, index: number, snapshot: unknown, found: Violation[]): void {
+    const known = this.#snapshots.get(index) ?? snapshot;
+    this.#snapshots.set(index, known);
+    if (!isSame(known, snapshot)) {
+      found.push({ id: this.#invariant, text: `${self} has a different snapshot of ${index}` });
+    }
+  }
+
+  #checkAnswer(client: ClientId, reply: Done, found: Violation[]): void {
+    const { seq, index, result } = reply;
+    if (!wasExecuted(result)) return;
+    const answered = this.#answered.get(client) ?? new Map<number, Done>();
+    const known = answered.get(seq);
+    if (known === undefined) {
+      answered.set(seq, reply);
+      this.#answered.set(client, answered);
+    } else if (known.index !== index || !isSame(known.result, result)) {
+      found.push({
+        id: this.#invariant,
+        text: `request ${seq} of client ${client} had two outcomes`,
+      });
+    }
+  }
+}

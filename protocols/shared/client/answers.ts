@@ -1,0 +1,61 @@
+/** The answers of each replica to one request, and when they make the result certain (PBFT's P1). */
+import type { ClientReply } from '#protocols/shared/contract/client.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+
+/** How many equal answers of distinct replicas a client waits for. */
+export interface Needed {
+  /** Final answers: 1, or f + 1 if replicas may lie. */
+  readonly replies: number;
+  /** Answers of which some may be tentative: any two sets of this size share an honest replica. */
+  readonly quorum: number;
+}
+
+/** `tentative`: a quorum gave this answer, but too few of the answers are final. */
+export type Certainty = 'final' | 'tentative';
+
+export type ReplyResult = Pick<
+  Extract<ClientReply, { type: 'done' | 'read' }>,
+  'index' | 'result'
+> & {
+  readonly tentative?: number;
+};
+
+interface Given {
+  readonly text: string;
+  /** The view of a tentative answer; `null`: final. */
+  readonly view: number | null;
+}
+
+export class Answers {
+  /** Only the last answer of each replica: a newer one replaces it. */
+  readonly #given = new Map<ReplicaId, Given>();
+
+  /**
+   * Adds the `answer` of `from`. Tentative answers count together only if they are from the same view: a view change
+   * need not preserve an answer that a replica gave in an earlier view and then took back.
+   *
+   * @returns how certain the result is now; `null`: not yet
+   */
+  add(from: ReplicaId, answer: ReplyResult, needed: Needed): Certainty | null {
+    const { index, result, tentative = null } = answer;
+    if (needed.replies === 1 && tentative === null) return 'final';
+    const { ok, value } = result;
+    const text = JSON.stringify([index, ok, ok ? null : result.error, value]);
+    // A final answer stays final: a tentative one that arrives later was sent earlier.
+    const holdsFinal = this.#given.get(from)?.view === null;
+    if (tentative === null || !holdsFinal) this.#given.set(from, { text, view: tentative });
+    const alike = [...this.#given.values()].filter((given) => given.text === text);
+    const final = alike.filter(({ view }) => view === null).length;
+    if (final >= needed.replies) return 'final';
+    const views = new Set(alike.map(({ view }) => view));
+    const inOneView = [...views].some((of) => {
+      return alike.filter(({ view }) => view === null || view === of).length >= needed.quorum;
+    });
+    return inOneView ? 'tentative' : null;
+  }
+
+  /** The number of replicas that answered. */
+  get size(): number {
+    return this.#given.size;
+  }
+}

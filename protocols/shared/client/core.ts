@@ -1,0 +1,389 @@
+/**
+ * The client of a replicated service, pure like a replica. It sends its commands to a replica, retries when no answer
+ * comes, and decides which answers count. A command without an answer is *unknown*, never failed: it may have executed,
+ * or may still execute.
+ */
+import { cutIntoBatches, requestBytes } from '#protocols/shared/kit/requests/batches.ts';
+import type {
+  ClientEffect,
+  ClientQuery,
+  ClientReply,
+  ClientRequest,
+  ReadMode,
+  Result,
+} from '#protocols/shared/contract/client.ts';
+import type { Command } from '#protocols/shared/contract/commands.ts';
+import { Directory } from './directory.ts';
+import { addTo, isForAll, newPending, type Pending } from './pending.ts';
+import type { ClientId, ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Ticks } from '#protocols/shared/contract/replica.ts';
+
+export interface ClientOptions {
+  readonly self: ClientId;
+  /** All replicas of the epoch, the preferred one (the tab's own) first. */
+  readonly replicas: readonly ReplicaId[];
+  /** The replica of the client's own tab, whose crashes and pauses the host reports; `null`: the tab has no seat. */
+  readonly own: ReplicaId | null;
+  /** Matching answers of distinct replicas that make a result certain: 1, or f + 1 if replicas may lie. */
+  readonly repliesNeeded: number;
+  /**
+   * Matching answers needed if some are tentative, or for a read outside the log: two such sets share an honest one.
+   */
+  readonly quorum: number;
+  /** An unanswered request is sent again after 1 to 1.5 times this. */
+  readonly retryTicks: Ticks;
+  /** The artificial delay of a message between replicas: an answer takes up to four of them. */
+  readonly flightTicks: Ticks;
+  /** As in `Protocol`. */
+  readonly backupsWatchRequests: boolean;
+}
+
+/**
+ * One line of the history that a linearizability checker reads. The host fills in the times; `answeredAt` and `result`
+ * stay `null` while the outcome is unknown.
+ */
+export interface HistoryEntry {
+  readonly client: ClientId;
+  readonly seq: number;
+  readonly command: Command;
+  readonly calledAt: Ticks;
+  readonly answeredAt: Ticks | null;
+  readonly result: Result | null;
+}
+
+/** Timer periods per retry time. A refused request is retried after one period, since nobody is working on it. */
+export const timersPerRetry = 8;
+
+type Patience = Pick<ClientOptions, 'retryTicks' | 'flightTicks'>;
+
+/**
+ * After this many periods without any answer, the replica that was asked may be gone. It is well below the shortest
+ * election timeout, so a further replica has the requests when the next leader is elected.
+ */
+function periodsOfSilence({ retryTicks, flightTicks }: Patience): number {
+  return timersPerRetry / 4 + Math.floor((4 * flightTicks * timersPerRetry) / retryTicks);
+}
+
+/** How long a request waits at a replica that is gone, before others get it. */
+export function ticksOfSilence(patience: Patience): Ticks {
+  return Math.ceil((periodsOfSilence(patience) * patience.retryTicks) / timersPerRetry);
+}
+
+const bytesOf = ({ request }: Pending): number => requestBytes(request);
+
+export class Client {
+  readonly #options: ClientOptions;
+  /** Sent but unanswered commands, by ascending `seq`. */
+  readonly #pending = new Map<number, Pending<ClientRequest>>();
+  /** Sent but unanswered queries, by ascending number. */
+  readonly #queries = new Map<number, Pending<ClientQuery>>();
+  /** Queries that were turned into commands: from the command's `seq` to the query's number. */
+  readonly #ordered = new Map<number, number>();
+  /** Commands not sent yet, because the window is full. */
+  readonly #waiting: { readonly seq: number; readonly command: Command; readonly time?: number }[] =
+    [];
+  /** The time of its last stamp. */
+  #stampedAt = 0;
+  #nextSeq = 1;
+  #nextQuery = 1;
+  /** Every `seq` below this is answered. */
+  #ackedBelow = 1;
+  /** The highest index that any answer reflected: later reads must not be older (R40). */
+  #highestIndex = 0;
+  readonly #directory: Directory;
+  #timerRuns = false;
+  /** Timer periods since the last answer, or since it last tried further replicas. */
+  #silentPeriods = 0;
+
+  constructor(options: ClientOptions) {
+    this.#options = options;
+    this.#directory = new Directory(options);
+  }
+
+  /** The `seq` of the next submitted command; commands of one call are numbered consecutively. */
+  get nextSeq(): number {
+    return this.#nextSeq;
+  }
+
+  /** The number of the next query. */
+  get nextQuery(): number {
+    return this.#nextQuery;
+  }
+
+  /** The number of unanswered queries. */
+  get queriesOpen(): number {
+    return this.#queries.size;
+  }
+
+  /** The replica that gets new commands. */
+  get target(): ReplicaId {
+    return this.#directory.target;
+  }
+
+  /** Commands whose outcome is unknown, by ascending `seq`. */
+  unanswered(): { readonly seq: number; readonly command: Command }[] {
+    const sent = [...this.#pending].map(([seq, { request }]) => ({
+      seq,
+      command: request.command,
+    }));
+    return [...sent, ...this.#waiting];
+  }
+
+  /**
+   * Submits all commands of one turn, so that they travel together.
+   *
+   * @param timeOfDay in ms, only if the protocol is unordered. It stamps the commands, and their retries too. If the
+   *   clock was set back, they get the time of the last stamp, and their higher `seq` decides (NC2)
+   */
+  submit(commands: readonly Command[], timeOfDay: number | null = null): readonly ClientEffect[] {
+    this.#stampedAt = Math.max(this.#stampedAt, timeOfDay ?? 0);
+    for (const command of commands) {
+      const seq = this.#nextSeq++;
+      this.#waiting.push(
+        timeOfDay === null ? { seq, command } : { seq, command, time: this.#stampedAt },
+      );
+    }
+    return this.#withTimer(this.#sendWaiting());
+  }
+
+  /** Reads `key` without a command in the log. For a read through the log, submit a `get`. */
+  query(key: string, read: ReadMode): readonly ClientEffect[] {
+    const { self: client, replicas, repliesNeeded } = this.#options;
+    const asksAll = read === 'quorum';
+    if (repliesNeeded > 1 && !asksAll) throw new Error('one answer proves nothing here');
+    const query = this.#nextQuery++;
+    const request = { client, query, key, read, minIndex: this.#highestIndex };
+    const pending = newPending<ClientQuery>(request, this.target);
+    this.#queries.set(query, pending);
+    const asked = asksAll ? replicas : [this.target];
+    return this.#withTimer(asked.flatMap((replica) => this.#send(replica, [pending])));
+  }
+
+  /**
+   * Handles the answers that arrived from `from` in one turn, and learns the leader from them (Raft §8, PBFT §4.1). The
+   * link has proved the sender.
+   */
+  onReply(from: ReplicaId, replies: readonly ClientReply[]): readonly ClientEffect[] {
+    const effects: ClientEffect[] = [];
+    const redirected = new Map<ReplicaId, Pending[]>();
+    if (!this.#directory.has(from)) return effects;
+    for (const reply of replies) {
+      this.#directory.learn(from, reply.leader);
+      if (reply.type === 'done') this.#onDone(from, reply, effects);
+      else if (reply.type === 'read') this.#onRead(from, reply, effects);
+      else this.#onRefused(from, reply, redirected);
+      if ('result' in reply) this.#directory.markAnswered(from);
+    }
+    if (effects.length > 0) this.#silentPeriods = 0;
+    for (const [to, list] of redirected) effects.push(...this.#send(to, list));
+    effects.push(...this.#sendWaiting());
+    return this.#withTimer(effects);
+  }
+
+  /** One period has passed: sends again what has waited too long for an answer (Raft §8, PBFT §4.1). */
+  onTimer(): readonly ClientEffect[] {
+    this.#timerRuns = false;
+    const open = this.#open();
+    this.#silentPeriods = open.length > 0 ? this.#silentPeriods + 1 : 0;
+    for (const pending of open) pending.age++;
+    return this.#withTimer([...this.#retryDue(), ...this.#spreadIfSilent()]);
+  }
+
+  /** Sends everything again, as if it had waited long enough. For a frozen room, in which no timer runs. */
+  retry(): readonly ClientEffect[] {
+    for (const pending of this.#open()) pending.age = timersPerRetry;
+    return this.#withTimer(this.#retryDue());
+  }
+
+  /** The host knows that `replica` has crashed or is paused, so its requests go elsewhere at once. Our addition. */
+  onUnavailable(replica: ReplicaId): readonly ClientEffect[] {
+    this.#directory.markAway(replica);
+    const stranded = this.#open().filter(({ request, sentTo }) => {
+      return sentTo === replica && !isForAll(request);
+    });
+    return this.#withTimer(this.#retry(stranded));
+  }
+
+  /** `replica` is back, and gets new commands again if it comes first in the order of preference. Our addition. */
+  onAvailable(replica: ReplicaId): void {
+    this.#directory.markBack(replica);
+  }
+
+  #open(): Pending[] {
+    return [...this.#pending.values(), ...this.#queries.values()];
+  }
+
+  /** Sends again whatever was refused, or has waited long enough. */
+  #retryDue(): ClientEffect[] {
+    const due: Pending[] = [];
+    for (const pending of this.#open()) {
+      pending.redirected = false;
+      if (pending.age < timersPerRetry) continue;
+      if (isForAll(pending.request)) {
+        this.#readThroughLog(pending.request);
+        continue;
+      }
+      due.push(pending);
+      this.#directory.forgetLeader(pending.sentTo);
+    }
+    return [...this.#retry(due), ...this.#sendWaiting()];
+  }
+
+  /** Nothing is answered, so the oldest requests also go to the next replica, or to all if replicas may lie. */
+  #spreadIfSilent(): ClientEffect[] {
+    if (this.#silentPeriods < periodsOfSilence(this.#options)) return [];
+    this.#silentPeriods = 0;
+    const doubtful = this.#open().filter((pending) => this.#isDoubtful(pending));
+    const [oldest = []] = cutIntoBatches(doubtful, bytesOf, limits.requestsSpreadMax);
+    for (const { sentTo } of oldest) this.#directory.suspect(sentTo);
+    return this.#retry(oldest);
+  }
+
+  /** Whether the request may wait in vain where it is. */
+  #isDoubtful({ request, sentTo, age, isWithAll }: Pending): boolean {
+    const { own, backupsWatchRequests } = this.#options;
+    if (age === 0 || isWithAll || isForAll(request)) return false;
+    // The tab's own replica is up, and keeps the request for the next leader. Only as the leader it may be the problem.
+    return sentTo !== own || this.#directory.leader === own || backupsWatchRequests;
+  }
+
+  /** Counts the answer to a command, and reports the result once enough replicas agree on it (PBFT §4.1). */
+  #onDone(
+    from: ReplicaId,
+    reply: Extract<ClientReply, { type: 'done' }>,
+    effects: ClientEffect[],
+  ): void {
+    const { seq, index, result } = reply;
+    const pending = this.#pending.get(seq);
+    if (!pending) return;
+    const { request, answers } = pending;
+    const { repliesNeeded: needed, quorum } = this.#options;
+    const certainty = answers.add(from, reply, { replies: needed, quorum });
+    if (certainty === null) return;
+    this.#pending.delete(seq);
+    this.#highestIndex = Math.max(this.#highestIndex, index);
+    const query = this.#ordered.get(seq);
+    const { command } = request;
+    const answer = { index, result, tentative: certainty === 'tentative' };
+    if (query !== undefined && command.op === 'get') {
+      this.#ordered.delete(seq);
+      effects.push({ type: 'answered', query, key: command.key, served: 'log', ...answer });
+    } else {
+      effects.push({ type: 'settled', seq, command, ...answer });
+    }
+  }
+
+  /** Reports the answer to a query. A quorum read first needs a quorum of equal answers (PBFT §5.1). */
+  #onRead(
+    from: ReplicaId,
+    reply: Extract<ClientReply, { type: 'read' }>,
+    effects: ClientEffect[],
+  ): void {
+    const { query, served, index, result } = reply;
+    const pending = this.#queries.get(query);
+    if (!pending) return;
+    const { request, answers } = pending;
+    if (isForAll(request)) {
+      const { replicas, quorum } = this.#options;
+      const certainty = answers.add(from, reply, { replies: quorum, quorum });
+      if (certainty === null) {
+        if (answers.size === replicas.length) this.#readThroughLog(request);
+        return;
+      }
+    }
+    this.#queries.delete(query);
+    this.#highestIndex = Math.max(this.#highestIndex, index);
+    const { key } = request;
+    effects.push({ type: 'answered', query, key, served, index, result, tentative: false });
+  }
+
+  /** No quorum gave equal answers in time, so the read becomes a command in the log. */
+  #readThroughLog({ query, key }: ClientQuery): void {
+    this.#queries.delete(query);
+    this.#ordered.set(this.#nextSeq, query);
+    this.#waiting.push({ seq: this.#nextSeq++, command: { op: 'get', key } });
+  }
+
+  /** Sends a refused request to the leader at once if another one is known (Raft §8). Otherwise the timer repeats it. */
+  #onRefused(
+    from: ReplicaId,
+    reply: Extract<ClientReply, { type: 'refused' | 'readRefused' }>,
+    redirected: Map<ReplicaId, Pending[]>,
+  ): void {
+    const pending: Pending | undefined =
+      reply.type === 'refused' ? this.#pending.get(reply.seq) : this.#queries.get(reply.query);
+    if (pending?.sentTo !== from) return;
+    const { leader } = this.#directory;
+    const knowsOther = leader !== null && leader !== from;
+    if (!knowsOther || pending.redirected) {
+      pending.age = timersPerRetry;
+      return;
+    }
+    pending.redirected = true;
+    addTo(redirected, leader, pending);
+  }
+
+  /** Sends what fits the window: the service keeps only a limited number of results per client. */
+  #sendWaiting(): ClientEffect[] {
+    this.#advanceAckedBelow();
+    const windowEnd = this.#ackedBelow + limits.resultsPerClientMax;
+    const fresh: Pending<ClientRequest>[] = [];
+    const { target } = this;
+    for (const { seq, command, time } of this.#waiting) {
+      if (seq >= windowEnd) break;
+      const { self: client } = this.#options;
+      const request = { client, seq, ackedBelow: this.#ackedBelow, command };
+      const stamped = time === undefined ? request : { ...request, time };
+      const pending = newPending<ClientRequest>(stamped, target);
+      this.#pending.set(seq, pending);
+      fresh.push(pending);
+    }
+    this.#waiting.splice(0, fresh.length);
+    return this.#send(target, fresh);
+  }
+
+  #advanceAckedBelow(): void {
+    const sentBelow = this.#nextSeq - this.#waiting.length;
+    while (this.#ackedBelow < sentBelow && !this.#pending.has(this.#ackedBelow)) this.#ackedBelow++;
+  }
+
+  /** To another replica; if replicas may lie, to all of them. */
+  #retry(due: readonly Pending[]): ClientEffect[] {
+    if (this.#options.repliesNeeded > 1) {
+      const effects = this.#options.replicas.flatMap((replica) => this.#send(replica, due));
+      for (const pending of due) pending.isWithAll = true;
+      return effects;
+    }
+    const byTarget = new Map<ReplicaId, Pending[]>();
+    for (const pending of due) {
+      const { sentTo, left } = pending;
+      left.add(sentTo);
+      const next = this.#directory.insteadOf(sentTo, left);
+      // It has been everywhere, and begins another round.
+      if (left.has(next) && next !== this.#directory.leader) left.clear();
+      addTo(byTarget, next, pending);
+    }
+    return [...byTarget].flatMap(([to, list]) => this.#send(to, list));
+  }
+
+  #send(to: ReplicaId, list: readonly Pending[]): ClientEffect[] {
+    for (const pending of list) {
+      pending.sentTo = to;
+      pending.age = 0;
+    }
+    const requests = list.map(({ request }) => request);
+    return cutIntoBatches(requests, requestBytes, limits.requestsPerMessageMax).map((batch) => ({
+      type: 'send',
+      to,
+      requests: batch,
+    }));
+  }
+
+  #withTimer(effects: ClientEffect[]): readonly ClientEffect[] {
+    if (this.#timerRuns || this.#pending.size + this.#queries.size === 0) return effects;
+    this.#timerRuns = true;
+    const ticks = Math.max(1, Math.ceil(this.#options.retryTicks / timersPerRetry));
+    return [...effects, { type: 'setTimer', ticks }];
+  }
+}

@@ -1,0 +1,126 @@
+/** Which replica a client contacts: the replicas in order of preference, which of them are away, and who leads. */
+import type { ClientOptions } from './core.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+
+export class Directory {
+  readonly #replicas: readonly ReplicaId[];
+  readonly #own: ReplicaId | null;
+  readonly #mayLie: boolean;
+  readonly #hints: LeaderHints;
+  /** Known to be crashed or paused. */
+  readonly #away = new Set<ReplicaId>();
+  /** Left a request without an answer, and have answered none since. */
+  readonly #suspected = new Set<ReplicaId>();
+
+  constructor({ replicas, own, repliesNeeded }: ClientOptions) {
+    if (replicas.length === 0) throw new Error('a client needs a replica');
+    this.#replicas = replicas;
+    this.#own = own;
+    this.#mayLie = repliesNeeded > 1;
+    this.#hints = new LeaderHints(repliesNeeded);
+  }
+
+  get leader(): ReplicaId | null {
+    return this.#hints.leader;
+  }
+
+  /**
+   * If all replicas answer clients, the leader, if it is known. Otherwise the tab's own replica, or else a follower: if
+   * the leader crashes, nobody tells a client, but a follower notices it and hands the requests to the next one.
+   */
+  get target(): ReplicaId {
+    const { leader } = this.#hints;
+    if (this.#mayLie && leader !== null) return leader;
+    const best = this.#best(this.#replicas);
+    const preferred = best.find((replica) => replica === this.#own || replica !== leader);
+    return (preferred ?? best[0] ?? this.#replicas[0]) as ReplicaId;
+  }
+
+  has(replica: ReplicaId): boolean {
+    return this.#replicas.includes(replica);
+  }
+
+  /** `from` says that `leader` leads; `null`: it knows no leader. */
+  learn(from: ReplicaId, leader: ReplicaId | null): void {
+    if (leader === null || !this.has(leader) || this.#away.has(leader)) return;
+    this.#hints.learn(from, leader);
+  }
+
+  /** `replica` did not answer. */
+  forgetLeader(replica: ReplicaId): void {
+    this.#hints.forgetLeader(replica);
+  }
+
+  /** `replica` has left a request without an answer. */
+  suspect(replica: ReplicaId): void {
+    this.#suspected.add(replica);
+    this.#hints.forgetLeader(replica);
+  }
+
+  /** `replica` has sent a result. */
+  markAnswered(replica: ReplicaId): void {
+    this.#suspected.delete(replica);
+  }
+
+  /** The host says that `replica` has crashed or is paused. */
+  markAway(replica: ReplicaId): void {
+    this.#away.add(replica);
+    this.#hints.forgetLeader(replica);
+  }
+
+  /** The host says that `replica` runs again. */
+  markBack(replica: ReplicaId): void {
+    this.#away.delete(replica);
+    this.#suspected.delete(replica);
+  }
+
+  /**
+   * The leader, unless it is suspected. Otherwise the next in the list, if possible none of `left`; `replica` itself if
+   * all others are away.
+   */
+  insteadOf(replica: ReplicaId, left: ReadonlySet<ReplicaId>): ReplicaId {
+    const { leader } = this.#hints;
+    if (leader !== null && !this.#suspected.has(leader)) return leader;
+    const here = this.#replicas.indexOf(replica);
+    const others = [...this.#replicas.slice(here + 1), ...this.#replicas.slice(0, here)];
+    const untried = others.filter((other) => !left.has(other));
+    return this.#best(untried)[0] ?? this.#best(others)[0] ?? replica;
+  }
+
+  /** Those of `replicas` that are not away, and if possible not suspected. */
+  #best(replicas: readonly ReplicaId[]): ReplicaId[] {
+    const present = replicas.filter((replica) => !this.#away.has(replica));
+    const trusted = present.filter((replica) => !this.#suspected.has(replica));
+    return trusted.length > 0 ? trusted : present;
+  }
+}
+
+/** The leader that a client knows. If no replica can lie, one hint is enough; otherwise f + 1. */
+class LeaderHints {
+  readonly #needed: number;
+  /** The last hint of each replica. */
+  readonly #last = new Map<ReplicaId, ReplicaId>();
+  #leader: ReplicaId | null = null;
+
+  /** @param needed how many replicas must give the same hint. */
+  constructor(needed: number) {
+    this.#needed = needed;
+  }
+
+  get leader(): ReplicaId | null {
+    return this.#leader;
+  }
+
+  /** The replica `from` says that `leader` leads. */
+  learn(from: ReplicaId, leader: ReplicaId): void {
+    this.#last.set(from, leader);
+    let same = 0;
+    for (const hint of this.#last.values()) if (hint === leader) same++;
+    if (same >= this.#needed) this.#leader = leader;
+  }
+
+  /** `replica` is gone or did not answer, so it is no longer considered the leader. */
+  forgetLeader(replica: ReplicaId): void {
+    if (this.#leader === replica) this.#leader = null;
+  }
+}

@@ -1,0 +1,47 @@
+/** Requests that a client has sent and that are still unanswered. */
+import { Answers } from './answers.ts';
+import {
+  isQuery,
+  type ClientMessage,
+  type ClientQuery,
+} from '#protocols/shared/contract/client.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+
+export interface Pending<R extends ClientMessage = ClientMessage> {
+  /** Sent again unchanged, so that every replica recognises it. */
+  readonly request: R;
+  sentTo: ReplicaId;
+  /** The replicas that it has left without an answer. It goes to all others before it returns to one of them. */
+  readonly left: Set<ReplicaId>;
+  /** Timer periods since it was last sent. */
+  age: number;
+  /** Already redirected by a hint since the last timeout: two stale hints must not send it back and forth. */
+  redirected: boolean;
+  /** It was sent to all replicas. */
+  isWithAll: boolean;
+  readonly answers: Answers;
+}
+
+export function newPending<R extends ClientMessage>(request: R, sentTo: ReplicaId): Pending<R> {
+  return {
+    request,
+    sentTo,
+    left: new Set(),
+    age: 0,
+    redirected: false,
+    isWithAll: false,
+    answers: new Answers(),
+  };
+}
+
+/** Whether the request is a query that goes to all replicas at once and is not sent again. */
+export function isForAll(request: ClientMessage): request is ClientQuery {
+  return isQuery(request) && request.read === 'quorum';
+}
+
+/** Adds `pending` to the list of requests for `to`. */
+export function addTo(lists: Map<ReplicaId, Pending[]>, to: ReplicaId, pending: Pending): void {
+  const list = lists.get(to);
+  if (list) list.push(pending);
+  else lists.set(to, [pending]);
+}

@@ -1,0 +1,160 @@
+/** The interface of a protocol: everything that the host, the room and the simulator need from it. */
+import type { GenericSchema } from 'valibot';
+import type { Codec } from '#protocols/shared/kit/encoding/binary.ts';
+import type { Counts } from './counts.ts';
+import type { ClientMessage, ReadMode } from './client.ts';
+import type { TestHarness } from '#protocols/shared/checking/harness.ts';
+import type { EventTable, LeaderRequest, RequestTurn } from './events.ts';
+import type { Guide } from './guide.ts';
+import type { Accountability } from '#protocols/shared/kit/evidence/evidence.ts';
+import type { Service } from './service.ts';
+import type { ReplicaId } from './ids.ts';
+import type { Instances } from './instances.ts';
+import type { Outage } from './outage.ts';
+import type { OperatorRequest, Replica, Ticks } from './replica.ts';
+import type { MessageSummary, ReplicaSummary } from './summary.ts';
+import type { Switch } from './switches.ts';
+import type { Terms } from './terms.ts';
+import type { Timing, TimingModel } from './timing.ts';
+
+/** What a new replica is created with. */
+export interface ReplicaContext {
+  readonly self: ReplicaId;
+  /** The voters at the start of the epoch, in the order of the roster. A newcomer is not among them. */
+  readonly voters: readonly ReplicaId[];
+  readonly timing: Timing;
+  /** The state machine with its client table, already loaded with the epoch's initial state. */
+  readonly service: Service;
+  /** The names of the epoch's active switches; absent: none. */
+  readonly switches?: readonly string[];
+}
+
+/** A slot that a replica executed: a batch in PBFT, a block in HotStuff. */
+export interface ExecutedSlot {
+  /** The sequence number in PBFT, the height of the block in HotStuff. */
+  readonly n: number;
+  /** The digest of what was executed; `null` if the state after the slot was fetched as a whole. */
+  readonly digest: string | null;
+  /** A digest over all digests up to this one, in order: 64 hex digits. */
+  readonly history: string;
+}
+
+/**
+ * Whether a message can still affect a replica in its present state. Equal votes of different signers count together,
+ * and no more of them need to be verified than a quorum requires.
+ *
+ * - `needed`: it can, whatever else has arrived
+ * - `settled`: everything it could affect is already decided for good
+ */
+export type Relevance = 'needed' | 'settled' | CountedVote;
+
+/** The message is a vote, and only needed for counting. */
+export interface CountedVote {
+  /** The same text for all votes that count together. */
+  readonly countsFor: string;
+  /** How many more votes are needed, in addition to those in the state. */
+  readonly wanted: number;
+}
+
+export interface Form {
+  /** The common title of all forms. */
+  readonly of: string;
+  /** The title of this form, such as `Chained`. */
+  readonly title: string;
+  /** How it differs from the other forms. */
+  readonly why: string;
+}
+
+/** All that a room and its screens need to know of a protocol. It says nothing of where its cores come from. */
+export interface ProtocolOutline<M, S, N> {
+  /** The name in the registry, also used in signed bytes: lowercase letters and digits. */
+  readonly name: string;
+  /** The displayed name: `Raft`. */
+  readonly title: string;
+  /** Its idea in a few words, for a card: `Two votes and a lock`. */
+  readonly tagline: string;
+  /** Who it is for, in one sentence. */
+  readonly promise: string;
+  /** Set if the protocol has several forms: people choose the protocol first, then the form. */
+  readonly form?: Form;
+  readonly terms: Terms;
+  /** Set if it decides single values. It then has neither clients nor a log. */
+  readonly instances?: Instances;
+  /**
+   * Set if it serves clients without a log. They stamp their requests, its replicas `take` writes in any order, and its
+   * answers need not be linearizable.
+   */
+  readonly isUnordered?: true;
+  /** What it assumes about delays and clocks; absent: `partially synchronous`. */
+  readonly timing?: TimingModel;
+  /** Version of the rules and the message format, part of the genesis. */
+  readonly version: number;
+  readonly message: GenericSchema<unknown, M>;
+  /** The binary format of its frequent messages. Others travel as JSON; without a codec all do. */
+  readonly codec?: Codec<M>;
+  /** How many messages a decision takes, in theory and as measured; without it screens count nothing. */
+  readonly counts?: Counts<M>;
+  /** The messages of its clients. */
+  readonly clientMessage: GenericSchema<unknown, ClientMessage>;
+  /** The events that its replicas report to screens. */
+  readonly events: EventTable<N>;
+  /**
+   * What a note of the replica `from` says about a request to a leader. Without it people can ask leaders for nothing.
+   */
+  turnOf?(note: N, from: ReplicaId, request: LeaderRequest): RequestTurn | null;
+  /** Whether its replicas and clients sign their messages; if so, the host signs and verifies all of them. */
+  readonly signed: boolean;
+  /** How its signed statements can convict their signers; `null` if nothing is signed. */
+  readonly accountability: Accountability | null;
+  /** With all switches off; see `votersMinOf`. */
+  readonly votersMin: number;
+  readonly votersMax: number;
+  /** How many of `n` voters are needed to make progress when the switches `on` are on. */
+  quorum(n: number, on?: readonly string[]): number;
+  /**
+   * Set if its replicas lead in turn: how long its timers make a command wait at most during `outage`; 0 if they do not.
+   * Absent: a missing leader is replaced within the longest election timeout.
+   */
+  waitTicks?(outage: Outage): Ticks;
+  /** Optimisations and other options that an epoch may turn on. */
+  readonly switches: readonly Switch[];
+  /** Whether its replicas add aggregate signature shares when the switches `on` are on; absent: they never do. */
+  sharing?(on: readonly string[]): boolean;
+  /** Whether its replicas need threshold keys (`kit/signatures/threshold.ts`). The tab that starts an epoch deals them. */
+  readonly isDealt?: true;
+  /** How many matching replies of distinct replicas a client waits for when the switches `on` are on. */
+  repliesNeeded(n: number, on: readonly string[]): number;
+  /** Its replicas replace a silent leader only for requests that they have. So a client that hears nothing tells all. */
+  readonly backupsWatchRequests?: true;
+  /** The ways to answer a `get` without a command in the log when the switches `on` are on. */
+  reads(on: readonly string[]): readonly ReadMode[];
+  /** The operations that a person can ask of its replicas. */
+  readonly operations: readonly OperatorRequest['type'][];
+  /**
+   * How `message` can affect `state` if its signatures are valid. If it cannot, a host need not verify a single
+   * statement sent by its own signer. Without this method the host verifies everything.
+   */
+  relevanceOf?(state: Readonly<S>, message: M): Relevance;
+  /** The schema of `detail` in its summaries, which the protocol's own picture shows; absent: no such picture. */
+  readonly detail?: GenericSchema;
+  summarize(state: Readonly<S>): ReplicaSummary;
+  /** For protocols with forensics: the newest slots above `n` that the replica executed, in order. */
+  executedAbove?(state: Readonly<S>, n: number): readonly ExecutedSlot[];
+  summarizeMessage(message: M): MessageSummary;
+}
+
+/** Whether its replicas execute commands in one order, each at an index. */
+export const hasLog = ({
+  instances,
+  isUnordered,
+}: Pick<ProtocolOutline<unknown, unknown, unknown>, 'instances' | 'isUnordered'>): boolean =>
+  !instances && !isUnordered;
+
+/** A protocol whose core is our own code, so that any thread may run it. */
+export interface Protocol<M, S, N> extends ProtocolOutline<M, S, N> {
+  create(context: ReplicaContext): Replica<M, S, N>;
+  /** The prose of its page: loaded only by that page. */
+  guide(): Promise<Guide>;
+  /** Its checkers, planted bugs and lies: loaded only by tests and by lying replicas. */
+  harness(): Promise<TestHarness<M, S, N>>;
+}

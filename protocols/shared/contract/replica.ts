@@ -1,0 +1,129 @@
+/**
+ * The contract that every protocol core fulfils (K1 to K13). A core is a deterministic function of its state and one
+ * event; the host owns all clocks, disks, links and random numbers.
+ */
+import type { AggregateAnswer, AggregateJob } from '#protocols/shared/kit/signatures/aggregate.ts';
+import type { ThresholdAnswer, ThresholdJob } from '#protocols/shared/kit/signatures/threshold.ts';
+import type { ClientMessage, ClientReply, Result } from './client.ts';
+import type { Command, StoreCommand } from './commands.ts';
+import type { ClientId, ReplicaId } from './ids.ts';
+import type { Bit } from './instances.ts';
+
+/** Milliseconds of the host's own clock: an integer, never negative. */
+export type Ticks = number;
+
+export type Json =
+  | null
+  | boolean
+  | number
+  | string
+  | readonly Json[]
+  | { readonly [key: string]: Json };
+
+/** Durable records by key. Keys are ASCII and ordered by code unit; the host returns what was persisted last. */
+export type DurableState = ReadonlyMap<string, Json>;
+
+/** One small change to the durable state, never the whole state. */
+export type Write =
+  | { readonly type: 'put'; readonly key: string; readonly value: Json }
+  /** Deletes every key with `from` <= key < `to`. */
+  | { readonly type: 'deleteRange'; readonly from: string; readonly to: string };
+
+/** What the person at a replica asks it to do. A replica that cannot do it reports that in a note. */
+export type OperatorRequest =
+  /** The replica's own input, in a protocol without a log. */
+  | { readonly type: 'propose'; readonly instance: number; readonly value: Bit }
+  /** The person flips the coin that the replica waits for. */
+  | { readonly type: 'toss' }
+  | { readonly type: 'transferLeadership'; readonly to: ReplicaId }
+  | {
+      readonly type: 'changeMembership';
+      readonly voters: readonly ReplicaId[];
+      readonly learners: readonly ReplicaId[];
+    };
+
+/** Everything that can happen to a replica. */
+export type Event<M> =
+  /** Always the first event: first boot, or restart after a crash. `incarnation` grows with each start. */
+  | { readonly type: 'start'; readonly durable: DurableState; readonly incarnation: number }
+  /** A message that passed all checks. `from` is what the link proved, never a field of the message (K9). */
+  | { readonly type: 'receive'; readonly from: ReplicaId; readonly message: M }
+  /**
+   * A message that comes from its signer and can no longer affect any decision (`Protocol.relevanceOf`). Nobody has
+   * checked its signature, so it must not count for anything.
+   */
+  | { readonly type: 'unverified'; readonly from: ReplicaId; readonly message: M }
+  | { readonly type: 'timeout'; readonly timer: string }
+  /** The host was suspended for `elapsedTicks` (K13). The core re-arms its timers. */
+  | { readonly type: 'wake'; readonly elapsedTicks: Ticks }
+  /** All client requests and queries that arrived in one turn, in order of arrival. */
+  | { readonly type: 'request'; readonly requests: readonly ClientMessage[] }
+  | { readonly type: 'operate'; readonly operation: OperatorRequest }
+  /** The answer to an `ask` since the last start. */
+  | { readonly type: 'answer'; readonly answer: JobResult };
+
+/** Work that a core must hand to its host. */
+export type Job = KeyJob | Flip;
+export type JobResult = KeyAnswer | Flipped;
+
+/** Work that needs keys. */
+export type KeyJob = AggregateJob | ThresholdJob;
+export type KeyAnswer = AggregateAnswer | ThresholdAnswer;
+
+/** Asks for a private random integer from 0 to `below` - 1. `below` is at most 2^32. */
+export interface Flip {
+  readonly type: 'flip';
+  readonly below: number;
+}
+export interface Flipped {
+  readonly type: 'flipped';
+  readonly value: number;
+}
+
+/** What a core wants the host to do, performed strictly in this order. */
+export type Effect<M, N> =
+  /** Durable before any later effect of the turn leaves the machine (K2). */
+  | { readonly type: 'persist'; readonly writes: readonly Write[] }
+  /** `to` may include the sender: its own acknowledgement comes back that way once it is durable (K4). */
+  | { readonly type: 'send'; readonly to: readonly ReplicaId[]; readonly message: M }
+  /** The host draws the delay uniformly from [ticksMin, ticksMax]. Setting a timer again replaces it. */
+  | {
+      readonly type: 'setTimer';
+      readonly timer: string;
+      readonly ticksMin: Ticks;
+      readonly ticksMax: Ticks;
+    }
+  | { readonly type: 'cancelTimer'; readonly timer: string }
+  /** `command` was executed at `index` (from 1, without gaps). `null` for an entry without a command. */
+  | {
+      readonly type: 'apply';
+      readonly index: number;
+      readonly command: Command | null;
+      /** The member whose client sent `command`. Screens need it to hide what a removed guest wrote. */
+      readonly writer?: ReplicaId;
+      readonly result: Result;
+    }
+  /** The service now holds everything executed up to `index`, taken from a snapshot instead of applied. */
+  | { readonly type: 'restore'; readonly index: number }
+  /** Without a log: the store has taken a write of the client of `writer`. Other replicas may take it in another order. */
+  | { readonly type: 'take'; readonly command: StoreCommand; readonly writer: ReplicaId }
+  | { readonly type: 'reply'; readonly to: ClientId; readonly reply: ClientReply }
+  /** Answered in a later turn, unless the replica crashes first. */
+  | { readonly type: 'ask'; readonly job: Job }
+  /** Something to show on screens: a change of role, a refusal with its reason. */
+  | { readonly type: 'note'; readonly note: N };
+
+/**
+ * One replica of one protocol. `step` is total: no input from outside makes it throw; assertions only guard against our
+ * own bugs. The same state and event give the same effects.
+ *
+ * @typeParam M messages between replicas
+ * @typeParam S the state, which checkers and screens may read but never write
+ * @typeParam N notes
+ */
+export interface Replica<M, S, N> {
+  readonly state: Readonly<S>;
+  step(event: Event<M>): readonly Effect<M, N>[];
+  /** No step follows. A replica that runs a file gives its sandbox back, which makes the next start faster. */
+  close?(): void;
+}

@@ -1,0 +1,95 @@
+/**
+ * What pure code needs to run a stranger's file. `src/lib/runtime/sandbox` implements it, and a driver hands it in. The same file,
+ * seed and calls give the same answers on every device.
+ */
+
+/** Why a file cannot go on. Plain data, so it may leave a worker. */
+export interface FileFailure {
+  /** One or two plain sentences without the line. They may quote the file, so draw them only as text. */
+  readonly text: string;
+  /** From 1; `null` if no line is to blame. */
+  readonly line: number | null;
+}
+
+export const failureCharactersMax = 300;
+
+/** The file is at fault, not Synod. */
+export class FileError extends Error {
+  readonly failure: FileFailure;
+
+  constructor(text: string, line: number | null) {
+    super(
+      text.length > failureCharactersMax ? `${text.slice(0, failureCharactersMax - 1)}…` : text,
+    );
+    this.failure = { text: this.message, line };
+  }
+}
+
+/** `Line 12: This call does not end.` */
+export const failureInWords = ({ text, line }: FileFailure): string =>
+  line === null ? text : `Line ${line}: ${text}`;
+
+/** A longer file is refused. The sample Raft has about a tenth of this. */
+export const sourceCharactersMax = 64_000;
+
+/** Our own code that runs in the sandbox beside a file, and gives one kind of file its API. */
+export interface FileRuntime {
+  /** The names that the file may use without declaring them. */
+  readonly globals: readonly string[];
+  /** The functions that the file may declare for the runtime. */
+  readonly functions: readonly string[];
+  /**
+   * JavaScript of the form `({ load, host, show }) => (text) => text`. The inner function serves {@link FileLife.call}.
+   *
+   * - `load(globals)` runs the file from its top, and returns its `functions`; a missing one is `undefined`.
+   * - `host(text)` calls the `host` of the current call, and returns its answer.
+   * - `show(values)` makes one line of the arguments of a `console.log`.
+   *
+   * The file can change prototypes under this code. So check everything that comes out.
+   */
+  readonly source: string;
+}
+
+/** Hears a text from inside, in the middle of a call. If it throws, the life ends, and the file cannot catch that. */
+export type FileHost = (text: string) => string | undefined;
+
+/** One run of a file, with its own memory. */
+export interface FileLife {
+  /**
+   * @returns what the runtime returned; the empty text if that is nothing
+   * @throws FileError if the file throws, or passes a limit on work, memory, depth or output. The life has then ended.
+   */
+  call(text: string, host?: FileHost): string;
+  /** The line that runs now, or that ran last; `null` if none has run in this call. */
+  line(): number | null;
+  /** The lines that ran in the current or last call, ascending. Asking changes nothing in the file. */
+  lines(): number[];
+  /** Ends the life, so that the next one can use its memory. It may be called twice. */
+  close(): void;
+}
+
+export interface CompiledFile {
+  /** Starts a life. Nothing of the file runs before the first call. @param seed of `Math.random`, below 2^32 */
+  open(seed: number): FileLife;
+  /** The lines that assign to something called `name`, or change it with a method such as `push`. */
+  linesWriting(name: string): readonly number[];
+}
+
+export interface Sandbox {
+  /**
+   * Takes some milliseconds, so keep the result. It runs nothing of the file.
+   *
+   * @param source TypeScript or JavaScript
+   * @throws FileError for wrong syntax, `import`, `async`, and a file that is too long or too deeply nested
+   */
+  compile(source: string, runtime: FileRuntime): CompiledFile;
+}
+
+/** The sandbox ends every call itself. A worker that is silent for so long, in ms, hangs outside of it, and is ended. */
+export const fileSilenceMsMax = 15_000;
+
+/** What to show then. */
+export const silentFailure: FileFailure = {
+  text: 'The file kept its worker busy for too long, so it was stopped.',
+  line: null,
+};

@@ -1,0 +1,203 @@
+/**
+ * The client table (Raft dissertation §6.3): which requests of a client executed, and their results. All members share
+ * it, so no member may fill it at the others' expense: when space runs out, the member that holds the most loses its
+ * oldest part. A member that holds less than an equal share therefore never loses anything. The table depends only on
+ * the executed requests, so it is equal on all replicas.
+ */
+import * as v from 'valibot';
+import { clientIdSchema, integerSchema, resultSchema, type Result } from './client.ts';
+import { ownerOf, type ClientId, type MemberId } from './ids.ts';
+import { limits } from './limits.ts';
+import { NumberTable } from '#protocols/shared/kit/collections/number-table.ts';
+
+/** The result of a request, and the log index at which it executed. A retry gets the same outcome. */
+export interface RequestOutcome {
+  readonly index: number;
+  readonly result: Result;
+}
+
+const sessionSchema = v.strictTuple([
+  clientIdSchema,
+  integerSchema,
+  v.pipe(
+    v.array(v.strictTuple([integerSchema, integerSchema, resultSchema])),
+    v.maxLength(limits.resultsPerClientMax),
+  ),
+]);
+
+export const sessionTableSchema = v.strictObject({
+  /** Per client: its id, the number below which results are forgotten, and the kept ones (number, index, result). */
+  sessions: v.pipe(v.array(sessionSchema), v.maxLength(limits.clientSessionsMax)),
+  /** Per member, its youngest closed session: neither this one nor an older one opens again. */
+  closed: v.pipe(v.array(clientIdSchema), v.maxLength(limits.clientSessionsMax)),
+});
+type SessionTable = v.InferOutput<typeof sessionTableSchema>;
+
+interface Session {
+  readonly client: ClientId;
+  readonly owner: Owner;
+  /** Every result below this number is forgotten: the client has received it, or its member held the most. */
+  forgottenBelow: number;
+  readonly results: NumberTable<RequestOutcome>;
+}
+
+/** The part of the table that belongs to one member. */
+interface Owner {
+  readonly member: MemberId;
+  /** By ascending id, so the oldest comes first. */
+  readonly sessions: Session[];
+  /** The youngest closed session: it and older ones never open again. */
+  closed: ClientId | null;
+  resultBytes: number;
+}
+
+/** Bytes that one kept result costs in addition to its value: its numbers and its slot in a table. */
+const resultFrameBytes = 64;
+
+const forgotten: RequestOutcome = {
+  index: 0,
+  result: { ok: false, error: 'forgotten', value: null },
+};
+
+export class Sessions {
+  readonly #sessions = new Map<ClientId, Session>();
+  readonly #owners = new Map<MemberId, Owner>();
+  #resultBytes = 0;
+
+  get clients(): ClientId[] {
+    return [...this.#sessions.keys()];
+  }
+
+  outcomeOf(client: ClientId, seq: number): RequestOutcome | null {
+    const session = this.#sessions.get(client);
+    if (session) {
+      return session.results.get(seq) ?? (seq < session.forgottenBelow ? forgotten : null);
+    }
+    const closed = this.#owners.get(ownerOf(client))?.closed ?? null;
+    return closed !== null && client <= closed ? forgotten : null;
+  }
+
+  /** The session of `client`, opened if necessary; `null` if the table is full and no member has two. */
+  open(client: ClientId): Session | null {
+    const known = this.#sessions.get(client);
+    if (known) return known;
+    if (this.#sessions.size >= limits.clientSessionsMax) {
+      const most = this.#most(({ sessions }) => sessions.length);
+      if (!most || most.sessions.length < 2) return null;
+      this.#closeOldest(most);
+    }
+    return this.#add(client, 1);
+  }
+
+  /** Scans the forgotten or the kept results, whichever are fewer: `seq` comes from outside and may leap ahead. */
+  forgetBelow(session: Session, seq: number): void {
+    const { results, forgottenBelow } = session;
+    if (seq - forgottenBelow <= results.size) {
+      for (let old = forgottenBelow; old < seq; old++) this.#forget(session, old);
+    } else {
+      for (const old of results.keys()) if (old < seq) this.#forget(session, old);
+    }
+    session.forgottenBelow = Math.max(forgottenBelow, seq);
+  }
+
+  /**
+   * Makes room for one more result of `session`. Returns `false` if only the session's own results could be dropped:
+   * its client has too many requests in flight, and its next acknowledgement makes room.
+   */
+  makeRoom(session: Session): boolean {
+    if (session.results.size >= limits.resultsPerClientMax) return false;
+    while (this.#resultBytes >= limits.resultBytesMax) {
+      const most = this.#most(({ resultBytes }) => resultBytes);
+      const oldest = most?.sessions.find(({ results }) => results.size > 0);
+      if (!oldest || oldest === session) return false;
+      this.forgetBelow(oldest, Math.min(...oldest.results.keys()) + 1);
+    }
+    return true;
+  }
+
+  keep(session: Session, seq: number, outcome: RequestOutcome): void {
+    session.results.set(seq, outcome);
+    this.#count(session.owner, bytesOf(outcome));
+  }
+
+  /** Sorted, so that equal tables serialise to equal texts. */
+  snapshot(): SessionTable {
+    const sessions = [...this.#sessions.values()].sort(byName);
+    const closed = [...this.#owners.values()].flatMap((owner) => owner.closed ?? []);
+    return {
+      sessions: sessions.map(({ client, forgottenBelow, results }) => [
+        client,
+        forgottenBelow,
+        results.entries().map(([seq, { index, result }]) => [seq, index, result]),
+      ]),
+      closed: closed.sort(),
+    };
+  }
+
+  restore({ sessions, closed }: SessionTable): void {
+    this.#sessions.clear();
+    this.#owners.clear();
+    this.#resultBytes = 0;
+    for (const client of closed) this.#ownerOf(client).closed = client;
+    for (const [client, forgottenBelow, results] of sessions) {
+      const session = this.#add(client, forgottenBelow);
+      for (const [seq, index, result] of results) this.keep(session, seq, { index, result });
+    }
+  }
+
+  #add(client: ClientId, forgottenBelow: number): Session {
+    const owner = this.#ownerOf(client);
+    const session = { client, owner, forgottenBelow, results: new NumberTable<RequestOutcome>() };
+    this.#sessions.set(client, session);
+    const older = owner.sessions.findLastIndex((other) => other.client < client);
+    owner.sessions.splice(older + 1, 0, session);
+    return session;
+  }
+
+  #ownerOf(client: ClientId): Owner {
+    const member = ownerOf(client);
+    const known = this.#owners.get(member);
+    if (known) return known;
+    const owner: Owner = { member, sessions: [], closed: null, resultBytes: 0 };
+    this.#owners.set(member, owner);
+    return owner;
+  }
+
+  #closeOldest(owner: Owner): void {
+    const oldest = owner.sessions.shift();
+    if (!oldest) return;
+    this.forgetBelow(oldest, Infinity);
+    this.#sessions.delete(oldest.client);
+    if (owner.closed === null || owner.closed < oldest.client) owner.closed = oldest.client;
+  }
+
+  /** The member that holds the most; ties go to the lowest id, because the order of members differs by replica. */
+  #most(held: (owner: Owner) => number): Owner | null {
+    let most: Owner | null = null;
+    for (const owner of this.#owners.values()) {
+      const more = most === null ? 1 : held(owner) - held(most);
+      if (more > 0 || (more === 0 && most !== null && owner.member < most.member)) most = owner;
+    }
+    return most;
+  }
+
+  #forget({ owner, results }: Session, seq: number): void {
+    const outcome = results.get(seq);
+    if (!outcome) return;
+    this.#count(owner, -bytesOf(outcome));
+    results.delete(seq);
+  }
+
+  #count(owner: Owner, bytes: number): void {
+    owner.resultBytes += bytes;
+    this.#resultBytes += bytes;
+  }
+}
+
+function byName(a: Pick<Session, 'client'>, b: Pick<Session, 'client'>): number {
+  return a.client < b.client ? -1 : 1;
+}
+
+function bytesOf({ result }: RequestOutcome): number {
+  return resultFrameBytes + 2 * (result.value?.length ?? 0);
+}

@@ -1,0 +1,48 @@
+/** The events that all protocols without a log report. */
+import {
+  event,
+  number,
+  oneOfField,
+  type Field,
+  type NoteOf,
+} from '#protocols/shared/contract/events.ts';
+import { bitSchema, type Bit, type Instances } from '#protocols/shared/contract/instances.ts';
+
+/** A field that shows a value as its word. */
+export const valueField = ({ values }: Instances): Field<Bit> => ({
+  schema: bitSchema,
+  say: (value) => values[value],
+});
+
+/** @param era the protocol's word for a phase */
+export function instanceEvents(instances: Instances, era: string) {
+  const value = valueField(instances);
+  const phase: Field<number> = { ...number, say: (phase) => (phase === 0 ? '' : `${phase}`) };
+  return {
+    inputTaken: event(
+      'plain',
+      { instance: number, value },
+      '{who} starts instance {instance} with {value}',
+    ),
+    inputRefused: event(
+      'warning',
+      {
+        instance: number,
+        reason: oneOfField({
+          'not-asked': 'only the first seat gives an input',
+          'not-open': 'it is in another instance',
+          given: 'it has an input already',
+          decided: 'it has decided already',
+        }),
+      },
+      '{who} takes no input for instance {instance}: {reason}',
+    ),
+    instanceDecided: event(
+      'commit',
+      { instance: number, value, phase },
+      `{who} decides {value} in instance {instance}[, ${era} {phase}]`,
+    ),
+  };
+}
+
+export type InstanceNote = NoteOf<ReturnType<typeof instanceEvents>>;

@@ -1,0 +1,172 @@
+/** The instances of one replica: the open one, and the newest that it has left. Memory and disk hold no others. */
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Bit, Instances } from '#protocols/shared/contract/instances.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type {
+  DurableState,
+  Effect,
+  Json,
+  OperatorRequest,
+} from '#protocols/shared/contract/replica.ts';
+import type {
+  InstanceSummary,
+  InstancesSummary,
+  ReplicaSummary,
+} from '#protocols/shared/contract/summary.ts';
+import type { InstanceNote } from './events.ts';
+
+/** The effects of the step so far. Those of any protocol fit. */
+interface Effects {
+  push(...effects: Effect<never, InstanceNote>[]): unknown;
+}
+
+export interface Series {
+  readonly self: ReplicaId;
+  readonly voters: readonly ReplicaId[];
+  readonly takesInputs: boolean;
+  /** On the disk. Its `phase` is 0 until the replica decides. */
+  open: InstanceSummary;
+  /** On the disk; oldest first. */
+  past: readonly InstanceSummary[];
+  /** By sender and instance: the newest decisions that replicas have announced. */
+  readonly announced: Map<ReplicaId, Map<number, Bit>>;
+}
+
+const seriesKey = 'series';
+const openPrefix = 'open/';
+/** The first key after all keys with {@link openPrefix}. */
+const openEnd = 'open0';
+
+const newInstance = (instance: number) => ({ instance, input: null, decision: null, phase: 0 });
+
+/** The series of a replica that has never run: instance 1 is open. */
+export function createSeries(
+  { self, voters }: Pick<Series, 'self' | 'voters'>,
+  { inputs }: Instances,
+): Series {
+  const takesInputs = inputs === 'all' ? voters.includes(self) : voters[0] === self;
+  return { self, voters, takesInputs, open: newInstance(1), past: [], announced: new Map() };
+}
+
+/** Loads the series, and returns the records that {@link persistWhileOpen} wrote in the open instance. */
+export function recoverSeries(series: Series, durable: DurableState): Map<string, Json> {
+  Object.assign(series, durable.get(seriesKey));
+  const kept = [...durable].filter(([key]) => key.startsWith(openPrefix));
+  return new Map(kept.map(([key, value]) => [key.slice(openPrefix.length), value]));
+}
+
+/** Writes a record that is deleted when the replica leaves the open instance. */
+export function persistWhileOpen(key: string, value: Json, effects: Effects): void {
+  effects.push({ type: 'persist', writes: [{ type: 'put', key: openPrefix + key, value }] });
+}
+
+function persist({ open, past }: Series, effects: Effects): void {
+  const value = { open, past };
+  effects.push({ type: 'persist', writes: [{ type: 'put', key: seriesKey, value }] });
+}
+
+function reasonToRefuse({ takesInputs, open }: Series, instance: number) {
+  if (!takesInputs) return 'not-asked';
+  if (instance !== open.instance) return 'not-open';
+  if (open.input !== null) return 'given';
+  return open.decision === null ? null : 'decided';
+}
+
+/** Makes the input durable, or notes why it is refused. Returns whether it is taken. */
+export function takeInput(
+  series: Series,
+  { instance, value }: Extract<OperatorRequest, { type: 'propose' }>,
+  effects: Effects,
+): boolean {
+  const reason = reasonToRefuse(series, instance);
+  if (reason !== null) {
+    effects.push({ type: 'note', note: { note: 'inputRefused', instance, reason } });
+    return false;
+  }
+  series.open = { ...series.open, input: value };
+  persist(series, effects);
+  effects.push({ type: 'note', note: { note: 'inputTaken', instance, value } });
+  return true;
+}
+
+/** Decides the open instance, which stays open until {@link moveTo}. */
+export function decide(series: Series, value: Bit, phase: number, effects: Effects): void {
+  const { instance } = series.open;
+  series.open = { ...series.open, decision: value, phase };
+  persist(series, effects);
+  effects.push({ type: 'note', note: { note: 'instanceDecided', instance, value, phase } });
+}
+
+/** Leaves the open instance for a later one. */
+export function moveTo(series: Series, instance: number, effects: Effects): void {
+  const { open, past } = series;
+  const isWorthKeeping = open.input !== null || open.decision !== null;
+  if (isWorthKeeping) series.past = [...past, open].slice(-limits.instancesKept);
+  series.open = newInstance(instance);
+  const writes = [{ type: 'deleteRange', from: openPrefix, to: openEnd }] as const;
+  effects.push({ type: 'persist', writes });
+  persist(series, effects);
+}
+
+export interface InstanceDecision {
+  readonly instance: number;
+  readonly value: Bit;
+}
+
+/** The replica's decisions from `first` on, as far as it keeps them: the answer to a replica that is behind. */
+export function decisionsFrom(series: Series, first: number): InstanceDecision[] {
+  const decisions: InstanceDecision[] = [];
+  for (const { instance, decision } of [...series.past, series.open]) {
+    if (instance >= first && decision !== null) decisions.push({ instance, value: decision });
+  }
+  return decisions;
+}
+
+/** Notes that the voter `from` announced a decision. Only its first announcement for an instance counts. */
+export function hearDecision(
+  series: Series,
+  from: ReplicaId,
+  { instance, value }: InstanceDecision,
+): void {
+  const told = series.announced.get(from) ?? new Map<number, Bit>();
+  series.announced.set(from, told);
+  if (!told.has(instance)) told.set(instance, value);
+  if (told.size > limits.instancesKept + 1) told.delete(Math.min(...told.keys()));
+}
+
+/** The voters that have announced this decision. */
+export function announcersOf(
+  { voters, announced }: Series,
+  decision: InstanceDecision,
+): ReplicaId[] {
+  return voters.filter((id) => announced.get(id)?.get(decision.instance) === decision.value);
+}
+
+/** What the protocol knows about the open instance. */
+export type InstanceProgress = Pick<
+  InstancesSummary['open'],
+  'phase' | 'value' | 'tallies' | 'waitsFor' | 'wantsToss'
+>;
+
+/** `term` is the phase, and `commitIndex` the newest instance that the replica has decided. */
+export function summarizeSeries(series: Series, progress: InstanceProgress): ReplicaSummary {
+  const { voters, open, past } = series;
+  const decided = [...past, open].findLast(({ decision }) => decision !== null)?.instance ?? 0;
+  const wantsInput = reasonToRefuse(series, open.instance) === null;
+  const phase = open.decision === null ? progress.phase : open.phase;
+  return {
+    role: 'follower',
+    term: progress.phase,
+    leader: null,
+    votedFor: null,
+    votes: [],
+    commitIndex: decided,
+    lastIndex: decided,
+    log: [],
+    match: {},
+    snapshotIndex: 0,
+    configuration: { voters, votersOld: [], learners: [] },
+    assumptionBroken: null,
+    instances: { past, open: { ...open, ...progress, phase, wantsInput } },
+  };
+}

@@ -1,0 +1,50 @@
+/** The invariants that all protocols without a log share. */
+import type { Violation } from '#protocols/shared/checking/checker.ts';
+import type { Milestone } from '#protocols/shared/checking/harness.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Bit } from '#protocols/shared/contract/instances.ts';
+import type { Effect } from '#protocols/shared/contract/replica.ts';
+import type { InstanceNote } from './events.ts';
+
+interface AnyNote {
+  readonly note: string;
+}
+
+export function milestoneOf(note: AnyNote): Milestone | null {
+  const shared = note as InstanceNote;
+  return shared.note === 'instanceDecided' ? { type: 'decision', index: shared.instance } : null;
+}
+
+/** Gets the steps of honest replicas, and adds violations to `found`. */
+export class InstanceInvariants {
+  readonly #ids: Readonly<Record<'agreement' | 'validity', string>>;
+  readonly #inputs = new Map<number, Set<Bit>>();
+  readonly #decisions = new Map<number, { readonly by: ReplicaId; readonly value: Bit }>();
+
+  /** @param ids the ids of the two invariants in the protocol's README */
+  constructor(ids: Readonly<Record<'agreement' | 'validity', string>>) {
+    this.#ids = ids;
+  }
+
+  /** Agreement: all decide the same. Validity: the decision was the input of an honest replica. */
+  check(self: ReplicaId, effects: readonly Effect<unknown, AnyNote>[], found: Violation[]): void {
+    for (const effect of effects) {
+      if (effect.type !== 'note') continue;
+      const note = effect.note as InstanceNote;
+      if (note.note === 'inputTaken') {
+        const inputs = this.#inputs.get(note.instance) ?? new Set();
+        this.#inputs.set(note.instance, inputs.add(note.value));
+      }
+      if (note.note !== 'instanceDecided') continue;
+      const { instance, value } = note;
+      const first = this.#decisions.get(instance) ?? { by: self, value };
+      this.#decisions.set(instance, first);
+      const what = `${self} decided ${value} in instance ${instance}`;
+      if (first.value !== value) {
+        found.push({ id: this.#ids.agreement, text: `${what}, and ${first.by} ${first.value}` });
+      } else if (!this.#inputs.get(instance)?.has(value)) {
+        found.push({ id: this.#ids.validity, text: `${what}, which was no honest input` });
+      }
+    }
+  }
+}

@@ -1,0 +1,400 @@
+/**
+ * One replica's part in one binary agreement with a common coin (CC1 to CC10), for n ≥ 3f + 1. A replica may run many
+ * of them at once. An agreement has no timer. Links lose messages, so its owner asks the others to repeat their
+ * statements while it has not halted, and limits how often it answers them (K11).
+ *
+ * "MMR" is the paper that `rules.ts` names. Its Figure 1 is the broadcast of values, and its Figure 2 a round.
+ */
+import * as v from 'valibot';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Bit } from '#protocols/shared/contract/instances.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { JobResult, DurableState, Effect, Json } from '#protocols/shared/contract/replica.ts';
+import type { Signed } from '../signatures/signed.ts';
+import { sharesNeeded, type CoinName } from '../signatures/threshold.ts';
+import type { AgreementNote } from './events.ts';
+import {
+  bodySchema,
+  messageOf,
+  type AgreementMessage,
+  type AgreementStatement,
+  type Decided,
+} from './messages.ts';
+import type { Rules } from './rules.ts';
+
+/** The replica that runs agreements. */
+export interface Party {
+  readonly self: ReplicaId;
+  readonly voters: readonly ReplicaId[];
+  readonly rules: Rules;
+  /** Whether rounds have the CONF phase (CC6). Without it, a liar who controls the network can prevent a decision. */
+  readonly confirms: boolean;
+  /** Whether only every third round has a real coin (CC11). */
+  readonly fixesCoins: boolean;
+  emit(effect: Effect<AgreementMessage, AgreementNote>): void;
+}
+
+/** What a replica has heard in one round. Of each signer, the first AUX, CONF and share count. */
+export interface AgreementRound {
+  /** The signers of a BVAL for 0, and those of a BVAL for 1. A signer may be in both. */
+  readonly bvals: readonly [Set<ReplicaId>, Set<ReplicaId>];
+  /** The accepted values, in the order of their acceptance. It only grows. */
+  readonly bin: Bit[];
+  /** The value of each signer's AUX, as a list of one, so that AUX and CONF are counted alike. */
+  readonly auxes: Map<ReplicaId, readonly Bit[]>;
+  /** The values of each signer's CONF. */
+  readonly confs: Map<ReplicaId, readonly Bit[]>;
+  /** `null`: the share was false. */
+  readonly shares: Map<ReplicaId, Signed<CoinName> | null>;
+  /** U of CC6. It is fixed before this replica asks for the coin. */
+  union: readonly Bit[] | null;
+  /** `asked` while the host combines shares. Once it is a bit, the round has ended. */
+  coin: Bit | 'asked' | null;
+}
+
+export interface Agreement {
+  /** Part of the name of its coins, so no two agreements of an epoch may share it. */
+  readonly instance: number;
+  /** The last round in which it has sent a BVAL; 1 also before its first. */
+  round: number;
+  /** At most `limits.roundsAheadMax` beyond `round`. */
+  readonly rounds: Map<number, AgreementRound>;
+  /** All own statements, durable before they leave (K2). Once it has halted, only its decision. */
+  said: readonly AgreementStatement[];
+  /** The first DECIDED of each signer. */
+  readonly told: Map<ReplicaId, Decided>;
+  /** The output. It never changes. */
+  decided: Decided | null;
+  /** The others need nothing from it any more, except its DECIDED if that was lost. */
+  isHalted: boolean;
+}
+
+export function newAgreement(instance: number): Agreement {
+  return {
+    instance,
+    round: 1,
+    rounds: new Map(),
+    said: [],
+    told: new Map(),
+    decided: null,
+    isHalted: false,
+  };
+}
+
+/** Whether it has an estimate: its own input, or a value that it passed on before it had one. */
+export const hasInput = ({ said }: Agreement): boolean => said.length > 0;
+
+/** Begins round 1 with `value` as the estimate (MMR, Figure 2; CC1). Only the first input counts. */
+export function giveInput(party: Party, agreement: Agreement, value: Bit): void {
+  if (!hasInput(agreement)) beginRound(party, agreement, 1, value);
+}
+
+/**
+ * Keeps a verified message of this instance, and takes the steps that it allows (MMR, Figures 1 and 2; CC2 to CC7). The
+ * message counts for its signer, whoever has brought it.
+ */
+export function onAgreementMessage(
+  party: Party,
+  agreement: Agreement,
+  message: AgreementMessage,
+): void {
+  const { signer, body } = message.statement;
+  if (agreement.isHalted) return;
+  if (!party.voters.includes(signer)) return;
+  if (body.kind === 'DECIDED') return onDecided(party, agreement, signer, body);
+  if (body.round > agreement.round + limits.roundsAheadMax) return;
+
+  const round = roundOf(party, agreement, body.round);
+  switch (body.kind) {
+    case 'BVAL':
+      round.bvals[body.value].add(signer);
+      break;
+    case 'AUX':
+      keepFirst(round.auxes, signer, [body.value]);
+      break;
+    case 'CONF':
+      keepFirst(round.confs, signer, body.values);
+      break;
+    case 'COIN':
+      keepFirst(round.shares, signer, message.statement as Signed<CoinName>);
+  }
+  advanceRound(party, agreement, body.round);
+}
+
+/** The coin that an answer of the host is about, or `null`. */
+export function coinNameIn(answer: JobResult): CoinName | null {
+  if (answer.type !== 'coin' && answer.type !== 'falseShares') return null;
+  return answer.body.kind === 'COIN' ? (answer.body as CoinName) : null;
+}
+
+/**
+ * Ends the round with the coin that the host has opened (MMR, Figure 2; CC7). If some shares were false, the replica
+ * tries again without them.
+ */
+export function onCoin(party: Party, agreement: Agreement, answer: JobResult): void {
+  const { instance, round: number } = agreement;
+  if (agreement.isHalted) return;
+  if (coinNameIn(answer)?.round !== number) return;
+  const round = agreement.rounds.get(number);
+  if (!round?.union || round.coin !== 'asked') return;
+
+  if (answer.type === 'falseShares') {
+    for (const signer of answer.signers) round.shares.set(signer, null);
+    round.coin = null;
+    note(party, { note: 'sharesRefused', instance, round: number, of: answer.signers });
+    advanceRound(party, agreement, number);
+  } else if (answer.type === 'coin') {
+    note(party, { note: 'coinOpened', instance, round: number, coin: answer.coin });
+    endRound(party, agreement, round.union, answer.coin);
+  }
+}
+
+/** Sends all own statements again, unchanged. Past rounds are among them: others may still have to pass a value on. */
+export function repeatStatements(
+  party: Party,
+  agreement: Agreement,
+  to: readonly ReplicaId[],
+): void {
+  for (const body of agreement.said) {
+    party.emit({ type: 'send', to, message: messageOf(party.self, body) });
+  }
+}
+
+/** Begins a round with a BVAL for the estimate (MMR, Figure 2; CC1). */
+function beginRound(party: Party, agreement: Agreement, round: number, value: Bit): void {
+  agreement.round = round;
+  persistAndSend(party, agreement, { kind: 'BVAL', instance: agreement.instance, round, value });
+  advanceRound(party, agreement, round);
+}
+
+/** Takes every step that the messages of a round allow (CC2 to CC7). Only BVALs matter outside the present round. */
+function advanceRound(party: Party, agreement: Agreement, number: number): void {
+  const { rules, voters } = party;
+  const round = roundOf(party, agreement, number);
+  countBvals(party, agreement, number);
+  if (number !== agreement.round) return;
+
+  sendAux(party, agreement, round);
+  if (!round.union) {
+    const values = rules.unionOf(round.auxes.values(), round.bin, voters.length);
+    if (!values) return;
+    const fixedCoin = party.fixesCoins ? rules.fixedCoin(number) : null;
+    if (fixedCoin !== null) return endRound(party, agreement, values, fixedCoin);
+    round.union = party.confirms ? confirmValues(party, agreement, round, values) : values;
+    if (!round.union) return;
+    releaseShare(party, agreement, round.union);
+  }
+  askForCoin(party, agreement, round);
+}
+
+/** Accepts a value at 2f + 1 BVALs, and passes it on at f + 1 (MMR, Figure 1; CC2, CC3). */
+function countBvals(party: Party, agreement: Agreement, number: number): void {
+  const { rules, voters } = party;
+  const { bvals, bin } = roundOf(party, agreement, number);
+  for (const value of [0, 1] as const) {
+    const count = bvals[value].size;
+    if (rules.accepts(count, voters.length) && !bin.includes(value)) bin.push(value);
+    if (number > agreement.round) continue;
+    if (!rules.passesOn(count, voters.length)) continue;
+    if (hasSaid(agreement, number, 'BVAL', value)) continue;
+    persistAndSend(party, agreement, {
+      kind: 'BVAL',
+      instance: agreement.instance,
+      round: number,
+      value,
+    });
+  }
+}
+
+/** Sends an AUX with the first accepted value of the present round (MMR, Figure 2; CC4). */
+function sendAux(party: Party, agreement: Agreement, round: AgreementRound): void {
+  const { instance, round: number } = agreement;
+  for (const value of round.bin) {
+    if (hasSaid(agreement, number, 'AUX', value)) continue;
+    const sentInRound = hasSaid(agreement, number, 'AUX') ? 1 : 0;
+    if (!party.rules.sendsAux(sentInRound)) continue;
+    persistAndSend(party, agreement, { kind: 'AUX', instance, round: number, value });
+  }
+}
+
+/**
+ * Sends a CONF with the values of the counted AUX. Returns U once n − f CONF are in, and `null` before. This phase is
+ * not in the paper: HoneyBadgerBFT added it against the attack on the coin (CC6).
+ */
+function confirmValues(
+  party: Party,
+  agreement: Agreement,
+  round: AgreementRound,
+  values: readonly Bit[],
+): readonly Bit[] | null {
+  const { instance, round: number } = agreement;
+  if (!hasSaid(agreement, number, 'CONF')) {
+    persistAndSend(party, agreement, { kind: 'CONF', instance, round: number, values });
+  }
+  return party.rules.unionOf(round.confs.values(), round.bin, party.voters.length);
+}
+
+/** Sends its own share of the coin. U is fixed, so knowing the coin no longer helps a liar (CC7). */
+function releaseShare(party: Party, agreement: Agreement, union: readonly Bit[]): void {
+  const { instance, round } = agreement;
+  note(party, { note: 'valuesFixed', instance, round, values: union });
+  if (!hasSaid(agreement, round, 'COIN'))
+    persistAndSend(party, agreement, { kind: 'COIN', instance, round });
+}
+
+/** Asks the host to combine f + 1 shares into the coin (CC7). {@link onCoin} gets the answer. */
+function askForCoin(party: Party, agreement: Agreement, round: AgreementRound): void {
+  if (round.coin !== null) return;
+  if (isLastRound(party, agreement)) return;
+  const needed = sharesNeeded(party.voters.length);
+  const shares = [...round.shares.values()].filter((share) => share !== null);
+  if (shares.length < needed) return;
+
+  round.coin = 'asked';
+  party.emit({ type: 'ask', job: { type: 'coin', shares: shares.slice(0, needed) } });
+}
+
+/** Whether this replica has made a statement of this kind in `round`; if `value` is given, one for that value. */
+function hasSaid(
+  agreement: Agreement,
+  round: number,
+  kind: AgreementStatement['kind'],
+  value?: Bit,
+): boolean {
+  return agreement.said.some((body) => {
+    if (body.round !== round || body.kind !== kind) return false;
+    return value === undefined || ('value' in body && body.value === value);
+  });
+}
+
+/** Decides if the coin shows the only value of U, and begins the next round (MMR, Figure 2; CC8). */
+function endRound(party: Party, agreement: Agreement, union: readonly Bit[], coin: Bit): void {
+  const { instance, round } = agreement;
+  const ended = roundOf(party, agreement, round);
+  ended.union = union;
+  ended.coin = coin;
+  const value = party.rules.nextEstimate(union, coin);
+  if (party.rules.decides(union, coin)) {
+    decide(party, agreement, { kind: 'DECIDED', instance, round, value });
+  }
+  if (!isLastRound(party, agreement)) beginRound(party, agreement, round + 1, value);
+}
+
+/**
+ * Counts a DECIDED: f + 1 equal ones make this replica decide, and n − f let it halt. Not in the paper, whose replicas
+ * never halt; the rule is from hbbft (CC9).
+ *
+ * A replica that is only told the decision goes on until the latest round that those f + 1 have named. An honest
+ * replica has decided by then, so in later rounds no honest replica says anything else than its DECIDED does.
+ */
+function onDecided(party: Party, agreement: Agreement, signer: ReplicaId, body: Decided): void {
+  const { rules, voters } = party;
+  if (agreement.told.has(signer)) return;
+  agreement.told.set(signer, body);
+  const alike = [...agreement.told.values()].filter(({ value }) => value === body.value);
+  if (rules.believes(alike.length, voters.length)) {
+    const round = Math.max(agreement.round, ...alike.map((one) => one.round));
+    decide(party, agreement, { ...body, round });
+  }
+  if (agreement.decided && rules.halts(alike.length, voters.length)) {
+    agreement.isHalted = true;
+    agreement.said = [agreement.decided];
+    return persist(party, agreement);
+  }
+  for (const [number, round] of agreement.rounds) {
+    if (rules.standsIn(body, number)) countAsVotes(round, signer, body);
+  }
+  for (const number of agreement.rounds.keys()) advanceRound(party, agreement, number);
+}
+
+/** Fixes the output, and tells all replicas (CC9). */
+function decide(party: Party, agreement: Agreement, body: Decided): void {
+  if (agreement.decided) return;
+  agreement.decided = body;
+  persistAndSend(party, agreement, body);
+}
+
+/**
+ * CC9, K11: a liar among the f + 1 may have named a round that never comes. So a replica also stops when CC8 decides for
+ * the second time. After the first time all honest estimates are equal, so every honest replica decides in that round.
+ */
+function isLastRound(party: Party, agreement: Agreement): boolean {
+  if (agreement.decided === null) return false;
+  if (agreement.round >= agreement.decided.round) return true;
+  const deciding = [...agreement.rounds.values()].filter(
+    ({ union, coin }) => union && typeof coin === 'number' && party.rules.decides(union, coin),
+  );
+  return deciding.length >= 2;
+}
+
+/** Returns the round, and creates it if it is missing. A new round begins with the votes that DECIDEDs stand for. */
+function roundOf(party: Party, agreement: Agreement, number: number): AgreementRound {
+  const known = agreement.rounds.get(number);
+  if (known) return known;
+  const round: AgreementRound = {
+    bvals: [new Set(), new Set()],
+    bin: [],
+    auxes: new Map(),
+    confs: new Map(),
+    shares: new Map(),
+    union: null,
+    coin: null,
+  };
+  for (const [signer, body] of agreement.told) {
+    if (party.rules.standsIn(body, number)) countAsVotes(round, signer, body);
+  }
+  agreement.rounds.set(number, round);
+  return round;
+}
+
+/** Counts a DECIDED as its signer's BVAL, AUX and CONF in a later round (CC9). */
+function countAsVotes(round: AgreementRound, signer: ReplicaId, decided: Decided): void {
+  round.bvals[decided.value].add(signer);
+  keepFirst(round.auxes, signer, [decided.value]);
+  keepFirst(round.confs, signer, [decided.value]);
+}
+
+function keepFirst<T>(heard: Map<ReplicaId, T>, signer: ReplicaId, value: T): void {
+  if (!heard.has(signer)) heard.set(signer, value);
+}
+
+/** Writes a statement to the disk, and sends it to all. It counts here too, once it comes back (K2, K4). */
+function persistAndSend(party: Party, agreement: Agreement, body: AgreementStatement): void {
+  agreement.said = [...agreement.said, body];
+  persist(party, agreement);
+  party.emit({ type: 'send', to: party.voters, message: messageOf(party.self, body) });
+}
+
+const note = ({ emit }: Party, note: AgreementNote): void => emit({ type: 'note', note });
+
+const keyPrefix = 'agreement/';
+/** The key of an agreement's record. Keys are in the order of instances, so a range deletes old ones. */
+export const agreementKey = (instance: number): string =>
+  keyPrefix + String(instance).padStart(16, '0');
+
+function persist({ emit }: Party, { instance, said, isHalted }: Agreement): void {
+  const value = { said, isHalted } as unknown as Json;
+  emit({ type: 'persist', writes: [{ type: 'put', key: agreementKey(instance), value }] });
+}
+
+const recordSchema = v.strictObject({ said: v.array(bodySchema), isHalted: v.boolean() });
+
+/**
+ * The agreements on a disk, in order; `null` if one is damaged. They have forgotten what they heard. Their owner repeats
+ * the statements of those that have not halted, to all voters and itself.
+ */
+export function recoverAgreements(durable: DurableState): Agreement[] | null {
+  const agreements: Agreement[] = [];
+  for (const [key, record] of durable) {
+    if (!key.startsWith(keyPrefix)) continue;
+    if (!v.is(recordSchema, record)) return null;
+    const { said, isHalted } = record as v.InferOutput<typeof recordSchema>;
+    const instance = Number(key.slice(keyPrefix.length));
+    const decided = said.find((body) => body.kind === 'DECIDED') ?? null;
+    if (said.some((body) => body.instance !== instance)) return null;
+    if (isHalted && !decided) return null;
+    const round = Math.max(1, ...said.map((body) => (body.kind === 'BVAL' ? body.round : 0)));
+    agreements.push({ ...newAgreement(instance), round, said, decided, isHalted });
+  }
+  return agreements;
+}

@@ -1,0 +1,42 @@
+/** What a binary agreement tells the screens. */
+import * as v from 'valibot';
+import {
+  event,
+  number,
+  replicas,
+  type Field,
+  type NoteOf,
+} from '#protocols/shared/contract/events.ts';
+import { bitSchema, type Bit, type Instances } from '#protocols/shared/contract/instances.ts';
+
+/** @param words what people call the values 0 and 1 */
+export function agreementEvents(words: Instances['values']) {
+  const coin: Field<Bit> = { schema: bitSchema, say: (value) => words[value] };
+  const values: Field<readonly Bit[]> = {
+    schema: v.pipe(v.array(bitSchema), v.maxLength(2)),
+    say: (left) => (left.length === 1 ? `only ${words[left[0] as Bit]}` : words.join(' and ')),
+  };
+  const inRound = { instance: number, round: number };
+  return {
+    valuesFixed: event(
+      'plain',
+      { ...inRound, values },
+      '{who} is left with {values} in round {round}, and may now help to open the coin',
+      { rule: 'CC7' },
+    ),
+    coinOpened: event(
+      'election',
+      { ...inRound, coin },
+      'The coin of round {round} is open: it shows {coin}',
+      { rule: 'CC10', once: ['instance', 'round'] },
+    ),
+    sharesRefused: event(
+      'warning',
+      { ...inRound, of: replicas() },
+      '{who} finds a false share of the coin of round {round}, from {of}',
+      { rule: 'CC7' },
+    ),
+  };
+}
+
+export type AgreementNote = NoteOf<ReturnType<typeof agreementEvents>>;

@@ -1,0 +1,88 @@
+/** The messages of the binary agreement. Each is one signed statement, which names its instance and its round. */
+import * as v from 'valibot';
+import { integerSchema } from '#protocols/shared/contract/client.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { bitSchema as bit, type Bit } from '#protocols/shared/contract/instances.ts';
+import { sayWithShare } from '../signatures/aggregate.ts';
+import { toBeSigned, signedSchema, type Signed } from '../signatures/signed.ts';
+import { coinShareSchema, roundSchema, type CoinName } from '../signatures/threshold.ts';
+
+interface InRound<Kind> {
+  readonly kind: Kind;
+  readonly instance: number;
+  /** From 1. */
+  readonly round: number;
+}
+
+/** CC1, CC2: the signer's estimate, or a value that it passes on. */
+export interface Bval extends InRound<'BVAL'> {
+  readonly value: Bit;
+}
+
+/** CC4: the first value that the signer accepted. */
+export interface Aux extends InRound<'AUX'> {
+  readonly value: Bit;
+}
+
+/** CC6: the values of the n − f AUX that the signer has counted, ascending. */
+export interface Conf extends InRound<'CONF'> {
+  readonly values: readonly Bit[];
+}
+
+/** CC9: stands for the signer's BVAL, AUX and CONF in all rounds after `round`. */
+export interface Decided extends InRound<'DECIDED'> {
+  readonly value: Bit;
+}
+
+export type AgreementStatement = Bval | Aux | Conf | CoinName | Decided;
+
+export type AgreementMessage =
+  | { readonly type: 'BVAL'; readonly statement: Signed<Bval> }
+  | { readonly type: 'AUX'; readonly statement: Signed<Aux> }
+  | { readonly type: 'CONF'; readonly statement: Signed<Conf> }
+  | { readonly type: 'COIN'; readonly statement: Signed<CoinName> }
+  | { readonly type: 'DECIDED'; readonly statement: Signed<Decided> };
+
+/** The host adds the signature, and to a COIN the share. */
+export function messageOf(self: ReplicaId, body: AgreementStatement): AgreementMessage {
+  const statement = body.kind === 'COIN' ? sayWithShare(self, body) : toBeSigned(self, body);
+  return { type: body.kind, statement } as AgreementMessage;
+}
+
+const values = v.pipe(
+  v.array(bit),
+  v.maxLength(2),
+  v.check((bits) => ['0', '1', '01'].includes(bits.join('')), 'no set of values'),
+);
+const inRound = <const Kind extends string>(kind: Kind) => ({
+  kind: v.literal(kind),
+  instance: integerSchema,
+  round: roundSchema,
+});
+const bval = v.strictObject({ ...inRound('BVAL'), value: bit });
+const aux = v.strictObject({ ...inRound('AUX'), value: bit });
+const conf = v.strictObject({ ...inRound('CONF'), values });
+const decided = v.strictObject({ ...inRound('DECIDED'), value: bit });
+
+/** The body of any statement, as a disk keeps it. */
+export const bodySchema: v.GenericSchema<unknown, AgreementStatement> = v.variant('kind', [
+  bval,
+  aux,
+  conf,
+  v.strictObject(inRound('COIN')),
+  decided,
+]);
+
+export const statementSchema: v.GenericSchema<unknown, Signed<AgreementStatement>> = v.union([
+  signedSchema(v.variant('kind', [bval, aux, conf, decided])),
+  coinShareSchema,
+]);
+
+/** For the `variant` of a protocol's messages. */
+export const agreementMessageSchemas = [
+  v.strictObject({ type: v.literal('BVAL'), statement: signedSchema(bval) }),
+  v.strictObject({ type: v.literal('AUX'), statement: signedSchema(aux) }),
+  v.strictObject({ type: v.literal('CONF'), statement: signedSchema(conf) }),
+  v.strictObject({ type: v.literal('COIN'), statement: coinShareSchema }),
+  v.strictObject({ type: v.literal('DECIDED'), statement: signedSchema(decided) }),
+] as const;

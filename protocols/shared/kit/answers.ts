@@ -1,0 +1,81 @@
+/**
+ * K11: limits how much a replica sends to others on request, since a small question can cause a large answer. Within
+ * one period nobody is given the same thing more often than an honest replica can need it. The limit applies to the
+ * content of the answer, not to the question, so rephrasing the question brings nothing more.
+ */
+import type { MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
+import type { Effect, Ticks } from '#protocols/shared/contract/replica.ts';
+import type { Timing } from '#protocols/shared/contract/timing.ts';
+
+/** How often each asker was given each thing in this period, which begins with the first answer. */
+export type Answered = Map<MemberId, Map<string, number>>;
+
+/**
+ * Whether `asker` may get `what` once more in this period, at most `timesMax` times. If so, this counts as one time.
+ */
+export function mayGive(answered: Answered, asker: MemberId, what: string, timesMax = 1): boolean {
+  const given = answered.get(asker) ?? new Map<string, number>();
+  answered.set(asker, given);
+  const times = given.get(what) ?? 0;
+  if (times >= timesMax) return false;
+  given.set(what, times + 1);
+  return true;
+}
+
+/** The timer that ends the period. */
+export const answersTimer = 'answers';
+
+/** The length of a period: the least time that an honest replica waits before it asks again. */
+export function periodOf({ electionTicksMin }: Timing): Ticks {
+  return Math.ceil(electionTicksMin / 2);
+}
+
+/** The parts of a replica that are needed to limit its answers. */
+export interface Answering<M = never> {
+  readonly state: {
+    readonly self: ReplicaId;
+    readonly setting: { readonly voters: readonly ReplicaId[] };
+    readonly answered: Answered;
+  };
+  readonly context: Pick<ReplicaContext, 'timing'>;
+  readonly effects: { push(effect: Effect<M, never>): unknown };
+}
+
+/** {@link mayGive} for a replica, which answers only the other voters. */
+export function mayAnswer(
+  { state, context, effects }: Answering,
+  asker: ReplicaId,
+  what: string,
+  timesMax = 1,
+): boolean {
+  const { self, setting, answered } = state;
+  if (asker === self || !setting.voters.includes(asker)) return false;
+  if (answered.size === 0) {
+    const ticks = periodOf(context.timing);
+    effects.push({ type: 'setTimer', timer: answersTimer, ticksMin: ticks, ticksMax: ticks });
+  }
+  return mayGive(answered, asker, what, timesMax);
+}
+
+/** The entry of {@link Answered} that counts the characters of large answers. */
+const spent = 'bytes';
+
+/** Whether `asker` has had all its bytes in this period. It asks again later, or asks another replica. */
+export function hasHadEnough({ state }: Pick<Answering, 'state'>, asker: ReplicaId): boolean {
+  return (state.answered.get(asker)?.get(spent) ?? 0) >= limits.answerBytesMax;
+}
+
+/**
+ * Sends an answer that may be large, unless `asker` has had enough. Different questions bring different things, so only
+ * this limits their sum. {@link mayAnswer} must have allowed the answer. Its messages are sent all or none.
+ */
+export function sendAnswer<M>(giver: Answering<M>, asker: ReplicaId, ...messages: M[]): void {
+  const given = giver.state.answered.get(asker);
+  if (!given || hasHadEnough(giver, asker)) return;
+  for (const message of messages) {
+    given.set(spent, (given.get(spent) ?? 0) + JSON.stringify(message).length);
+    giver.effects.push({ type: 'send', to: [asker], message });
+  }
+}

@@ -1,0 +1,41 @@
+/** Reading a damaged disk: a replica must not recover from records that it cannot have written, and sign again. */
+import * as v from 'valibot';
+import type { DurableState, Json } from '#protocols/shared/contract/replica.ts';
+
+class Damage extends Error {}
+
+/** The error for such a disk. */
+export function damage(what: string): string {
+  return `the disk does not hold what this replica wrote: ${what}`;
+}
+
+/** The result of `readAll`, or an error if a record on the disk is invalid. */
+export function readBack<T>(readAll: () => T): T | { readonly ok: false; readonly error: string } {
+  try {
+    return readAll();
+  } catch (error) {
+    if (!(error instanceof Damage)) throw error;
+    return { ok: false, error: damage(error.message) };
+  }
+}
+
+/** The record `key`; `null` if there is none. Call it within {@link readBack}. */
+export function readAt<T>(
+  durable: DurableState,
+  schema: v.GenericSchema<unknown, T>,
+  key: string,
+): T | null {
+  const value = durable.get(key);
+  return value === undefined ? null : readAs(schema, key, value);
+}
+
+/** Checks `value`, the record `key` or a part of it. Call it within {@link readBack}. */
+export function readAs<T>(
+  schema: v.GenericSchema<unknown, T>,
+  key: string,
+  value: Json | undefined,
+): T {
+  const parsed = v.safeParse(schema, value);
+  if (!parsed.success) throw new Damage(key);
+  return parsed.output;
+}

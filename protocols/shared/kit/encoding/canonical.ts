@@ -1,0 +1,39 @@
+/** Canonical text of a value, the input of digests and signatures. */
+import type { Json } from '#protocols/shared/contract/replica.ts';
+
+/**
+ * JSON with keys in code-unit order and no whitespace: equal values give equal texts, and different values different
+ * ones. Throws if a value has no such text (a fraction, a lone surrogate): refuse such values when a message arrives.
+ */
+export function canonical(value: Json): string {
+  if (value === null || typeof value === 'boolean') return String(value);
+  if (typeof value === 'number') {
+    if (!Number.isSafeInteger(value) || Object.is(value, -0)) throw new Error('not an integer');
+    return String(value);
+  }
+  if (typeof value === 'string') {
+    if (!value.isWellFormed()) throw new Error('not well-formed Unicode');
+    return JSON.stringify(value);
+  }
+  return isList(value) ? listText(value) : objectText(value);
+}
+
+// Runs for the digests and signatures of every message, so it creates no temporary lists.
+function listText(list: readonly Json[]): string {
+  let text = '';
+  for (const item of list) text += text === '' ? canonical(item) : `,${canonical(item)}`;
+  return `[${text}]`;
+}
+
+function objectText(object: { readonly [key: string]: Json }): string {
+  let text = '';
+  for (const key of Object.keys(object).sort()) {
+    const field = `${canonical(key)}:${canonical(object[key] as Json)}`;
+    text += text === '' ? field : `,${field}`;
+  }
+  return `{${text}}`;
+}
+
+function isList(value: Json): value is readonly Json[] {
+  return Array.isArray(value);
+}

@@ -1,0 +1,186 @@
+/** SHA-256 over text, and a map whose digest only re-hashes what changed since the last call. */
+import * as v from 'valibot';
+import { _SHA256, sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex, concatBytes } from '@noble/hashes/utils.js';
+import { Writer } from './binary.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+
+/** The schema of a digest: 64 lowercase hex digits. */
+export const digestSchema = v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/));
+
+/** The first 8 digits: as many as a person can compare. */
+export const shortDigest = (digest: string): string => digest.slice(0, 8);
+
+const encoder = new TextEncoder();
+/** The most UTF-8 bytes of one UTF-16 code unit. */
+const bytesPerUnitMax = 3;
+const blockBytes = 64;
+/** The most bytes that SHA-256 appends to a message: a marker, zeros, and the length in bits. */
+const paddingBytesMax = blockBytes + 8;
+/** Shared buffer for messages up to the size of a state piece. */
+const scratch = new Writer();
+
+/** The compression function over whole blocks: creating a buffering hasher costs as much as two of them. */
+class Compression extends _SHA256 {
+  readonly initial = this.S.slice();
+  #view = new DataView(scratch.bytes.buffer);
+
+  /**
+   * The 8 state words after compressing the scratch buffer, which must hold whole blocks, starting at `from`. The next
+   * call overwrites them.
+   */
+  over(from: Int32Array): Int32Array {
+    const { bytes, length } = scratch;
+    if (this.#view.buffer !== bytes.buffer) this.#view = new DataView(bytes.buffer);
+    this.S.set(from);
+    for (let at = 0; at < length; at += blockBytes) this.process(this.#view, at);
+    return this.S;
+  }
+}
+const compression = new Compression();
+
+/** 64 lowercase hex digits. `message` must be well-formed Unicode: all lone surrogates encode alike. */
+export function sha256Hex(message: string): string {
+  if (message.length > limits.chunkCharactersMax) {
+    return bytesToHex(sha256(encoder.encode(message)));
+  }
+  scratch.length = 0;
+  scratch.reserve(bytesPerUnitMax * message.length);
+  scratch.length = encoder.encodeInto(message, scratch.bytes).written;
+  return digestOfScratch(compression.initial, 0);
+}
+
+/**
+ * Creates a digest function for one kind of value: 64 lowercase hex digits over the bytes that `write` produces, tagged
+ * as in BIP 340. The tag fills the first block, which is compressed only once. No two kinds may share a tag. `write`
+ * must produce different bytes for different values, and must not compute another digest.
+ */
+export function digester<Value extends readonly unknown[]>(
+  tag: string,
+  write: (out: Writer, ...value: Value) => void,
+): (...value: Value) => string {
+  const half = sha256(encoder.encode(tag));
+  scratch.length = 0;
+  scratch.append(half);
+  scratch.append(half);
+  const tagged = compression.over(compression.initial).slice();
+  return (...value) => {
+    scratch.length = 0;
+    write(scratch, ...value);
+    return digestOfScratch(tagged, blockBytes);
+  };
+}
+
+/** Continues from the state words after `bytesBefore` bytes. */
+function digestOfScratch(from: Int32Array, bytesBefore: number): string {
+  pad(bytesBefore);
+  return hexOf(compression.over(from));
+}
+
+/** Pads the scratch buffer to whole blocks (FIPS 180-4 §5.1.1). */
+function pad(bytesBefore: number): void {
+  const { length } = scratch;
+  scratch.reserve(paddingBytesMax);
+  const { bytes } = scratch;
+  const end = Math.ceil((length + 9) / blockBytes) * blockBytes;
+  bytes[length] = 0x80;
+  bytes.fill(0, length + 1, end);
+  // The length in bits, in 8 bytes.
+  for (
+    let at = end - 1, bits = 8 * (bytesBefore + length);
+    bits > 0;
+    bits = Math.floor(bits / 256)
+  ) {
+    bytes[at--] = bits % 256;
+  }
+  scratch.length = end;
+}
+
+const hexCodes = Array.from('0123456789abcdef', (digit) => digit.charCodeAt(0));
+const digestCodes = new Array<number>(64).fill(0);
+
+/** Creates the string in one call: flattening one built digit by digit costs more than its hash. */
+function hexOf(words: Int32Array): string {
+  for (let i = 0; i < digestCodes.length; i++) {
+    const word = words[i >> 3] as number;
+    digestCodes[i] = hexCodes[(word >>> (28 - 4 * (i & 7))) & 15] as number;
+  }
+  return String.fromCharCode(...digestCodes);
+}
+
+const bucketCount = 256;
+/** The hash of a bucket without keys. */
+const emptyHash = new Uint8Array(32);
+
+/**
+ * A map from string to string with a digest over its whole content: a two-level Merkle tree of 256 buckets. Keys are
+ * spread by their own hash, so a change re-hashes one bucket. Equal content gives equal digests, whatever the order of
+ * changes. Unlike with a sum of hashes, nobody can find entries that cancel out.
+ */
+export class DigestedMap {
+  readonly #entries = new Map<string, { value: string; readonly bucket: number }>();
+  /** All keys in code-unit order; `null` after a key was added or deleted. */
+  #keys: readonly string[] | null = null;
+  /** Created with their first key: most maps are small. */
+  readonly #buckets: Set<string>[] = [];
+  readonly #hashes: Uint8Array[] = new Array<Uint8Array>(bucketCount).fill(emptyHash);
+  /** Per bucket: 1 if it changed since it was last hashed. */
+  readonly #dirty = new Uint8Array(bucketCount);
+
+  get size(): number {
+    return this.#entries.size;
+  }
+
+  get(key: string): string | undefined {
+    return this.#entries.get(key)?.value;
+  }
+
+  set(key: string, value: string): void {
+    const entry = this.#entries.get(key);
+    if (entry) {
+      entry.value = value;
+      this.#dirty[entry.bucket] = 1;
+      return;
+    }
+    const bucket = sha256(encoder.encode(key))[0] as number;
+    this.#entries.set(key, { value, bucket });
+    (this.#buckets[bucket] ??= new Set()).add(key);
+    this.#keys = null;
+    this.#dirty[bucket] = 1;
+  }
+
+  delete(key: string): void {
+    const entry = this.#entries.get(key);
+    if (!entry) return;
+    this.#entries.delete(key);
+    this.#keys = null;
+    this.#buckets[entry.bucket]?.delete(key);
+    this.#dirty[entry.bucket] = 1;
+  }
+
+  /** All entries, sorted by the code units of their keys: the same on every replica. */
+  sorted(): [key: string, value: string][] {
+    this.#keys ??= [...this.#entries.keys()].sort();
+    return this.#keys.map((key) => [key, this.get(key) ?? '']);
+  }
+
+  /** 64 lowercase hex digits over the whole content. */
+  digest(): string {
+    for (const [bucket, isDirty] of this.#dirty.entries()) {
+      if (isDirty) this.#hashes[bucket] = this.#hashBucket(bucket);
+    }
+    this.#dirty.fill(0);
+    return bytesToHex(sha256(concatBytes(...this.#hashes)));
+  }
+
+  #hashBucket(bucket: number): Uint8Array {
+    const keys = [...(this.#buckets[bucket] ?? [])].sort();
+    if (keys.length === 0) return emptyHash;
+    const hash = sha256.create();
+    for (const key of keys) {
+      // JSON quotes both strings, so that no two different entries give the same bytes.
+      hash.update(encoder.encode(JSON.stringify([key, this.get(key)])));
+    }
+    return hash.digest();
+  }
+}

@@ -1,0 +1,217 @@
+/** Keeps, for each signer, a limited number of statements that may convict it later. The same for every protocol. */
+import {
+  prove,
+  type Accountability,
+  type Evidence,
+  type EvidenceKind,
+  type EvidenceWatch,
+  type VerificationContext,
+} from './evidence.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Signed, Statement } from '../signatures/signed.ts';
+
+/** What a watch needs to know about a protocol's statements. */
+export interface WatchRules<S extends Statement> {
+  readonly kinds: readonly EvidenceKind<S>[];
+  statementsIn(statement: Signed<S>): Iterable<Signed<S>>;
+  /**
+   * The topic of a statement. An honest replica makes only one statement per topic, so two by one signer are compared.
+   */
+  topicOf(body: S): string;
+  /** Whether the statement may be as large as a whole message. */
+  isLarge(body: S): boolean;
+  /** Which of its signer's statements may convict the signer together with this one, although on another topic. */
+  rivalsAmong(body: S): 'small' | 'large' | 'none';
+  /** Whether a kept and a new statement may convict together: a cheap check of their bodies alone. */
+  areRivals(kept: S, seen: S): boolean;
+}
+
+interface SignerRecord<S extends Statement> {
+  /** The first statement of each topic, oldest first. */
+  readonly small: Map<string, Signed<S>>;
+  readonly large: Map<string, Signed<S>>;
+  /** By topic: unverified statements, on topics without a verified one. */
+  readonly unverified: Map<string, Signed<S>>;
+  /** Kinds and topics already reported. */
+  readonly told: Set<string>;
+}
+
+export class StatementWatch<S extends Statement> implements EvidenceWatch<S> {
+  readonly #rules: WatchRules<S>;
+  readonly #verification: VerificationContext;
+  readonly #records = new Map<string, SignerRecord<S>>();
+  #suspects: Signed<S>[] = [];
+
+  constructor(rules: WatchRules<S>, verification: VerificationContext) {
+    this.#rules = rules;
+    this.#verification = verification;
+    for (const voter of verification.voters) {
+      this.#records.set(voter, {
+        small: new Map(),
+        large: new Map(),
+        unverified: new Map(),
+        told: new Set(),
+      });
+    }
+  }
+
+  see(statement: Signed<S>): readonly Evidence<S>[] {
+    const found: Evidence<S>[] = [];
+    for (const inner of this.#rules.statementsIn(statement)) this.#seeOne(inner, found);
+    return found;
+  }
+
+  hold(statement: Signed<S>): void {
+    const { topicOf, isLarge } = this.#rules;
+    const { body, signer } = statement;
+    const record = this.#records.get(signer);
+    if (!record || isLarge(body)) return;
+    const topic = topicOf(body);
+    const known = record.small.get(topic);
+    if (known) {
+      if (this.#couldConvict(record, [known, statement], topic)) this.#suspects.push(statement);
+      return;
+    }
+    const other = record.unverified.get(topic);
+    if (other) {
+      if (this.#couldConvict(record, [other, statement], topic)) {
+        record.unverified.delete(topic);
+        this.#suspects.push(other, statement);
+      }
+      return;
+    }
+    for (const rival of record.large.values()) {
+      if (!this.#isRival(record, rival, statement)) continue;
+      this.#suspects.push(statement);
+      return;
+    }
+    keepBounded(record.unverified, topic, statement, limits.statementsWatchedMax);
+  }
+
+  takeSuspects(): readonly Signed<S>[] {
+    const suspects = this.#suspects;
+    if (suspects.length > 0) this.#suspects = [];
+    return suspects;
+  }
+
+  #seeOne(statement: Signed<S>, found: Evidence<S>[]): void {
+    const { topicOf, isLarge, areRivals, rivalsAmong } = this.#rules;
+    const record = this.#records.get(statement.signer);
+    if (!record) return;
+    const { body } = statement;
+    const topic = topicOf(body);
+    const kept = isLarge(body) ? record.large : record.small;
+    this.#reviewUnverified(record, topic, statement);
+    const known = kept.get(topic);
+    // A valid signature belongs to only one body.
+    if (known?.body === body || known?.signature === statement.signature) return;
+    if (known) {
+      this.#tryToConvict(record, [known, statement], topic, found);
+      return;
+    }
+    const max = isLarge(body) ? limits.largeStatementsWatchedMax : limits.statementsWatchedMax;
+    keepBounded(kept, topic, statement, max);
+    this.#tryToConvict(record, [statement], topic, found);
+    const among = rivalsAmong(body);
+    if (among === 'none') return;
+    for (const other of record[among].values()) {
+      if (areRivals(other.body, body)) this.#tryToConvict(record, [other, statement], topic, found);
+    }
+  }
+
+  /** Compares the newly verified `statement` with the unverified ones. */
+  #reviewUnverified(record: SignerRecord<S>, topic: string, statement: Signed<S>): void {
+    const { unverified } = record;
+    if (unverified.size === 0) return;
+    const same = unverified.get(topic);
+    if (same) {
+      unverified.delete(topic);
+      if (this.#couldConvict(record, [statement, same], topic)) this.#suspects.push(same);
+    }
+    if (!this.#rules.isLarge(statement.body)) return;
+    for (const [other, held] of unverified) {
+      if (!this.#isRival(record, statement, held)) continue;
+      unverified.delete(other);
+      this.#suspects.push(held);
+    }
+  }
+
+  #isRival(record: SignerRecord<S>, large: Signed<S>, small: Signed<S>): boolean {
+    const { areRivals, topicOf } = this.#rules;
+    if (!areRivals(large.body, small.body)) return false;
+    return this.#couldConvict(record, [large, small], topicOf(small.body));
+  }
+
+  /** Whether `parts` would convict of something not yet reported if all their signatures were valid. */
+  #couldConvict({ told }: SignerRecord<S>, parts: readonly Signed<S>[], topic: string): boolean {
+    return this.#rules.kinds.some((kind) => {
+      if (told.size >= limits.evidencePerMemberMax || told.has(`${kind.id} ${topic}`)) return false;
+      return kind.convicts(parts, this.#verification) !== null;
+    });
+  }
+
+  #tryToConvict(
+    { told }: SignerRecord<S>,
+    parts: readonly Signed<S>[],
+    topic: string,
+    found: Evidence<S>[],
+  ): void {
+    for (const kind of this.#rules.kinds) {
+      const key = `${kind.id} ${topic}`;
+      if (told.size >= limits.evidencePerMemberMax || told.has(key)) continue;
+      const evidence = prove(kind, parts, this.#verification);
+      if (!evidence) continue;
+      told.add(key);
+      found.push(evidence);
+    }
+  }
+}
+
+function keepBounded<S extends Statement>(
+  kept: Map<string, Signed<S>>,
+  topic: string,
+  statement: Signed<S>,
+  max: number,
+): void {
+  if (kept.size >= max) {
+    for (const oldest of kept.keys()) {
+      kept.delete(oldest);
+      break;
+    }
+  }
+  kept.set(topic, statement);
+}
+
+/**
+ * For a protocol whose statements are small and contain no others, and whose votes form no certificates.
+ *
+ * @param watched the kinds that a watch looks for; absent: all
+ */
+export function withoutCertificates<S extends Statement>(
+  protocol: Pick<Accountability<S>, 'statement' | 'kinds'> & Pick<WatchRules<S>, 'topicOf'>,
+  watched = protocol.kinds,
+): Accountability<S> {
+  const statementsIn = (one: Signed<S>) => [one];
+  const rules: WatchRules<S> = {
+    kinds: watched,
+    statementsIn,
+    topicOf: protocol.topicOf,
+    isLarge: () => false,
+    rivalsAmong: () => 'none',
+    areRivals: () => false,
+  };
+  const because = 'this protocol has no certificates';
+  return {
+    statement: protocol.statement,
+    kinds: protocol.kinds,
+    statementsIn,
+    subjectOf: () => null,
+    proposalsIn: () => [],
+    createWatch: (verification) => new StatementWatch(rules, verification),
+    decidedBy: () => null,
+    decisionOf: () => [],
+    certificateProblem: () => because,
+    conflictOf: () => null,
+    whoLied: () => ({ verdict: 'cannot tell', evidence: [], because }),
+  };
+}

@@ -1,0 +1,203 @@
+/**
+ * Evidence: one or two statements that no honest replica can have signed. Anyone can check a piece of evidence later,
+ * without having taken part. Nothing that an honest replica signs is ever evidence against it (Ivy's
+ * `accountable_safety`), so no honest replica can be convicted.
+ */
+import * as v from 'valibot';
+import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { ExecutedSlot } from '#protocols/shared/contract/protocol.ts';
+import type { ReplicaSummary, BatchSummary } from '#protocols/shared/contract/summary.ts';
+import type { Signed, SigningDomain, Statement } from '../signatures/signed.ts';
+
+/** The epoch whose statements are judged. */
+export interface VerificationContext {
+  readonly domain: SigningDomain;
+  /** The voters, in the order of the roster. */
+  readonly voters: readonly MemberId[];
+  /** The names of the switches that are on. */
+  readonly switches: readonly string[];
+  /** Whether the statement's signature is valid for its signer and body in this domain. */
+  readonly isSigned: (statement: Signed) => boolean;
+  /** Those of `statements` whose share of an aggregate is not valid for their signer and body. Slow. */
+  readonly falseShares: (statements: readonly Signed[]) => readonly Signed[];
+}
+
+export interface Evidence<S extends Statement = Statement> {
+  /** The id of its kind: `E2`. */
+  readonly kind: string;
+  /** Digest of the genesis, 64 hex digits; with `epoch`, what the signatures are bound to. */
+  readonly cluster: string;
+  readonly epoch: number;
+  readonly accused: MemberId;
+  /** One statement, or two that contradict each other; all signed by the accused. */
+  readonly parts: readonly Signed<S>[];
+  /** What the parts prove, in a sentence derived from them. */
+  readonly claim: string;
+}
+
+/** One kind of evidence. */
+export interface EvidenceKind<S extends Statement> {
+  readonly id: string;
+  /** The displayed name: `double vote`. */
+  readonly title: string;
+  /** The claim that `parts` prove against their signer, or `null`. The caller has checked the outer signatures. */
+  convicts(parts: readonly Signed<S>[], verification: VerificationContext): string | null;
+}
+
+/** Receives every verified statement, nested ones too, and keeps a limited number that may convict later. */
+export interface EvidenceWatch<S extends Statement = Statement> {
+  see(statement: Signed<S>): readonly Evidence<S>[];
+  /** Keeps a statement with an unchecked signature. It convicts nobody before it is verified and seen. */
+  hold(statement: Signed<S>): void;
+  /** Held statements that would convict if validly signed. Returned once: verify them and pass them to `see`. */
+  takeSuspects(): readonly Signed<S>[];
+}
+
+/** The result of examining two contradicting certificates. */
+export type ForkVerdict<S extends Statement = Statement> =
+  /** At least f + 1 members, with evidence against each. */
+  | {
+      readonly verdict: 'liars';
+      readonly evidence: readonly Evidence<S>[];
+      readonly because: string;
+      /** What others need, in addition to the certificates, to reach the same verdict. */
+      readonly grounds?: readonly Signed<S>[];
+    }
+  /** Too few members are proved to have lied; the evidence found is still valid. */
+  | {
+      readonly verdict: 'cannot tell';
+      readonly evidence: readonly Evidence<S>[];
+      readonly because: string;
+      /** What may let another replica reach a verdict, together with its own statements. */
+      readonly grounds?: readonly Signed<S>[];
+    };
+
+/** A slot as a replica executed it. */
+export type SlotDigest = Pick<ExecutedSlot, 'n' | 'digest'>;
+
+/** The votes of a quorum that decided something. */
+export type DecisionCertificate<S extends Statement = Statement> = readonly Signed<S>[];
+
+/** Names one proposal for screens. */
+export interface ProposalName {
+  /** `slot 3 in view 0`. */
+  readonly place: string;
+  /** The first digits of its digest. */
+  readonly digest: string;
+}
+
+/** The proposal that a statement makes or votes for. */
+export interface Subject extends ProposalName {
+  readonly act: 'proposal' | 'vote';
+}
+
+/** A proposal whose commands a replica holds. */
+export interface HeldProposal extends ProposalName {
+  readonly batch: BatchSummary;
+  /** Whether the replica got the signed proposal. Otherwise it only fetched the commands later. */
+  readonly isReceived: boolean;
+}
+
+/** How the statements of a protocol can convict their signers. */
+export interface Accountability<S extends Statement = Statement> {
+  readonly statement: v.GenericSchema<unknown, Signed<S>>;
+  readonly kinds: readonly EvidenceKind<S>[];
+  /** All statements inside `statement`, itself last. */
+  statementsIn(statement: Signed<S>): Iterable<Signed<S>>;
+  /** `null` if the statement is neither a proposal nor a vote for one. */
+  subjectOf(body: S): Subject | null;
+  /** For statements that name no digest: what they say, in a few plain words. */
+  wordsFor?(body: S): string | null;
+  proposalsIn(summary: ReplicaSummary): readonly HeldProposal[];
+  createWatch(verification: VerificationContext): EvidenceWatch<S>;
+  /** What a quorum of equal votes decides, as a text equal for all of them; `null` if it is no final vote. */
+  decidedBy(body: S): string | null;
+  /** The certificates that prove `slot` decided for a replica that executed it. */
+  decisionOf(
+    certificates: readonly DecisionCertificate<S>[],
+    slot: SlotDigest,
+  ): readonly DecisionCertificate<S>[];
+  /** Why these votes decide nothing, or `null`. The caller checks the signatures. */
+  certificateProblem(
+    certificate: DecisionCertificate<S>,
+    verification: VerificationContext,
+  ): string | null;
+  /** The slot for which two certificates decide different things, or `null`. */
+  conflictOf(first: DecisionCertificate<S>, second: DecisionCertificate<S>): string | null;
+  /**
+   * Who lied, given two contradicting certificates and one honest replica's statements. Never names an honest member.
+   */
+  whoLied(
+    certificates: readonly [DecisionCertificate<S>, DecisionCertificate<S>],
+    atHand: Iterable<Signed<S>>,
+    verification: VerificationContext,
+  ): ForkVerdict<S>;
+}
+
+/** The most statements that any kind of evidence needs. */
+const partsMax = 2;
+const claimCharactersMax = 512;
+
+/** The schema of evidence whose parts are `statement`s. */
+export function evidenceSchema<S extends Statement>(
+  statement: v.GenericSchema<unknown, Signed<S>>,
+): v.GenericSchema<unknown, Evidence<S>> {
+  return v.strictObject({
+    kind: v.pipe(v.string(), v.regex(/^[ET]\d{1,2}$/)),
+    cluster: v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/)),
+    epoch: integerSchema,
+    accused: replicaIdSchema,
+    parts: v.pipe(v.array(statement), v.minLength(1), v.maxLength(partsMax)),
+    claim: v.pipe(v.string(), v.maxLength(claimCharactersMax)),
+  });
+}
+
+/** The two bodies if `parts` are exactly two statements of one signer; otherwise `null`. */
+export function twoByOneSigner<S extends Statement>(parts: readonly Signed<S>[]): [S, S] | null {
+  const [first, second] = parts;
+  if (parts.length !== 2 || !first || !second) return null;
+  return first.signer === second.signer ? [first.body, second.body] : null;
+}
+
+/** The evidence that `parts` provide, or `null`. */
+export function prove<S extends Statement>(
+  kind: EvidenceKind<S>,
+  parts: readonly Signed<S>[],
+  verification: VerificationContext,
+): Evidence<S> | null {
+  const [first] = parts;
+  const claim = kind.convicts(parts, verification);
+  if (!first || claim === null) return null;
+  const { cluster, epoch } = verification.domain;
+  return { kind: kind.id, cluster, epoch, accused: first.signer, parts, claim };
+}
+
+/** The evidence against the signer of `statement`, whose signature is valid and whose share was found to be false. */
+export function proveFalseShare<S extends Statement>(
+  { kinds }: Pick<Accountability<S>, 'kinds'>,
+  statement: Signed<S>,
+  verification: VerificationContext,
+): readonly Evidence<S>[] {
+  const found = { ...verification, falseShares: () => [statement] };
+  return kinds.flatMap((kind) => prove(kind, [statement], found) ?? []);
+}
+
+/** Why `evidence` convicts nobody, or `null` if it does convict. Needs nothing but the genesis. */
+export function evidenceProblem<S extends Statement>(
+  { kinds }: Pick<Accountability<S>, 'kinds'>,
+  evidence: Evidence<S>,
+  verification: VerificationContext,
+): string | null {
+  const { kind: id, cluster, epoch, accused, parts, claim } = evidence;
+  const { domain, voters, isSigned } = verification;
+  if (cluster !== domain.cluster || epoch !== domain.epoch) return 'it is about another epoch';
+  const kind = kinds.find((candidate) => candidate.id === id);
+  if (!kind) return `there is no evidence of kind ${id} here`;
+  if (!voters.includes(accused)) return 'the accused is not on the roster';
+  if (parts.some(({ signer }) => signer !== accused)) return 'a part is not signed by the accused';
+  if (!parts.every(isSigned)) return 'a part has a false signature';
+  const proved = kind.convicts(parts, verification);
+  if (proved === null) return `its parts are not ${kind.title}`;
+  return proved === claim ? null : 'its parts do not prove its claim';
+}

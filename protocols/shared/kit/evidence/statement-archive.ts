@@ -1,0 +1,75 @@
+/**
+ * The statements that one replica has received, so that it can give them to anyone who wants to check them. Unverified
+ * statements are kept apart, and given to nobody until they are verified.
+ */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Signed } from '../signatures/signed.ts';
+
+export class StatementArchive {
+  /** By signer, then by signature, oldest first. */
+  readonly #bySigner = new Map<MemberId, Map<string, Signed>>();
+  readonly #unverified = new Set<Signed>();
+  #size = 0;
+
+  get size(): number {
+    return this.#size;
+  }
+
+  /**
+   * Keeps a verified statement. Above {@link limits.statementsArchivedMax} the signer with the most loses its oldest.
+   */
+  hear(statement: Signed): void {
+    const held = this.#bySigner.get(statement.signer)?.get(statement.signature);
+    // An unchecked signature may be a copy of a valid one: it must not block the valid statement.
+    if (held && this.#unverified.has(held)) this.#drop(held);
+    this.#keep(statement);
+  }
+
+  /** Keeps a statement with an unchecked signature, within the same limit. */
+  hold(statement: Signed): void {
+    if (this.#keep(statement)) this.#unverified.add(statement);
+  }
+
+  /** Removes and returns all unverified statements: the caller verifies them and passes the valid ones to `hear`. */
+  takeUnverified(): Signed[] {
+    const held = [...this.#unverified];
+    for (const statement of held) this.#drop(statement);
+    return held;
+  }
+
+  /** All verified statements, grouped by signer, in the order received. */
+  *statements(): Generator<Signed, void> {
+    for (const own of this.#bySigner.values()) {
+      for (const statement of own.values()) {
+        if (!this.#unverified.has(statement)) yield statement;
+      }
+    }
+  }
+
+  #keep(statement: Signed): boolean {
+    const { signer, signature } = statement;
+    const own = this.#bySigner.get(signer) ?? new Map<string, Signed>();
+    this.#bySigner.set(signer, own);
+    if (own.has(signature)) return false;
+    own.set(signature, statement);
+    this.#size++;
+    if (this.#size > limits.statementsArchivedMax) this.#dropOne();
+    return true;
+  }
+
+  #drop(statement: Signed): void {
+    const own = this.#bySigner.get(statement.signer);
+    if (own?.delete(statement.signature)) this.#size--;
+    this.#unverified.delete(statement);
+  }
+
+  #dropOne(): void {
+    let most: Map<string, Signed> | null = null;
+    for (const own of this.#bySigner.values()) {
+      if (own.size > (most?.size ?? 0)) most = own;
+    }
+    const oldest = most?.values().next().value;
+    if (oldest) this.#drop(oldest);
+  }
+}

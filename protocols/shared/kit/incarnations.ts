@@ -1,0 +1,55 @@
+/** Shared by the checkers of all protocols: their findings, and what they know of each replica since its last start. */
+import type { Violation } from '#protocols/shared/checking/checker.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+
+const nothing: readonly Violation[] = [];
+
+/** Violations found, until somebody takes them. */
+export class Violations {
+  /** Every partial check adds to it. */
+  list: Violation[] = [];
+
+  fail(id: string, text: string): void {
+    this.list.push({ id, text });
+  }
+
+  drain(): readonly Violation[] {
+    if (this.list.length === 0) return nothing;
+    const found = this.list;
+    this.list = [];
+    return found;
+  }
+}
+
+interface Life<S> {
+  readonly state: Readonly<S>;
+}
+
+/** One life per replica at a time. A crash ends it, and a state object not seen before starts a new one. */
+export class Incarnations<S extends { readonly self: ReplicaId }, L extends Life<S>> {
+  readonly #lives = new Map<ReplicaId, L>();
+  readonly #begin: (state: Readonly<S>) => L;
+
+  constructor(begin: (state: Readonly<S>) => L) {
+    this.#begin = begin;
+  }
+
+  of(state: Readonly<S>): L {
+    const known = this.#lives.get(state.self);
+    if (known?.state === state) return known;
+    const life = this.#begin(state);
+    this.#lives.set(state.self, life);
+    return life;
+  }
+
+  /** Ends the life of `self` and returns it if there was one. */
+  end(self: ReplicaId): L | undefined {
+    const life = this.#lives.get(self);
+    this.#lives.delete(self);
+    return life;
+  }
+
+  all(): Iterable<L> {
+    return this.#lives.values();
+  }
+}

@@ -1,0 +1,86 @@
+/** Batches of signed client requests that are ordered together. */
+import * as v from 'valibot';
+import { listBytesMax, requestBytes } from './batches.ts';
+import { shortCommand } from '#protocols/shared/contract/command-text.ts';
+import { type Command, fieldIn, fieldsOf } from '#protocols/shared/contract/commands.ts';
+import type { Writer } from '../encoding/binary.ts';
+import { integerBlock, textBlock, writeHex } from '../encoding/binary-blocks.ts';
+import {
+  signedRequestSchema,
+  type ClientRequest,
+  type SignedRequest,
+} from '#protocols/shared/contract/client.ts';
+import { memberIdLength } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { shorten } from '#protocols/shared/contract/words.ts';
+
+/** Requests that are ordered as one unit. */
+export type Batch = readonly SignedRequest[];
+
+/** The most bytes that a request's proof adds. */
+const proofBytesMax = 256;
+/** An upper bound for the bytes of a signed vote or timeout as JSON text. */
+export const statementBytesMax = 512;
+/** A batch travels with up to three certificates: its parent's, the one that proves its view, and its own. */
+const batchBytesMax = listBytesMax - 3 * limits.votersMax * statementBytesMax;
+
+/**
+ * Refuses any batch that is larger than an honest leader makes. If it were decided, it could not be sent to replicas
+ * that missed it, since the message with the batch and its proof would be too large.
+ */
+export const batchSchema: v.GenericSchema<unknown, Batch> = v.pipe(
+  v.array(signedRequestSchema),
+  v.maxLength(limits.requestsPerMessageMax),
+  v.check((batch) => bytesOfBatch(batch) <= batchBytesMax, 'more than one message can carry'),
+);
+
+/** The first of `requests` that fit one message; at least one if there are any. */
+export function firstBatch(requests: Iterable<SignedRequest>): Batch {
+  const batch: SignedRequest[] = [];
+  let bytes = 0;
+  for (const request of requests) {
+    bytes += requestBytes(request) + proofBytesMax;
+    if (batch.length > 0 && bytes > batchBytesMax) break;
+    batch.push(request);
+    if (batch.length >= limits.requestsPerMessageMax) break;
+  }
+  return batch;
+}
+
+/** An upper bound for the bytes of a batch as JSON text. */
+export function bytesOfBatch(batch: Batch): number {
+  return batch.reduce((sum, request) => sum + requestBytes(request) + proofBytesMax, 0);
+}
+
+/** A key that identifies a request among all clients' requests. */
+export function requestKey({ client, seq }: Pick<ClientRequest, 'client' | 'seq'>): string {
+  return `${client} ${seq}`;
+}
+
+/**
+ * Writes everything but the clients' signatures, which each replica checks. Different requests give different bytes.
+ */
+export function writeBatch(out: Writer, batch: Batch): void {
+  integerBlock.write(out, batch.length);
+  for (const { client, seq, ackedBelow, command } of batch) {
+    writeHex(out, client, 0, memberIdLength);
+    writeHex(out, client, memberIdLength + 1);
+    integerBlock.write(out, seq);
+    integerBlock.write(out, ackedBelow);
+    writeCommand(out, command);
+  }
+}
+
+/** Writes every field, in a fixed order. */
+function writeCommand(out: Writer, command: Command): void {
+  textBlock.write(out, command.op);
+  for (const { name, codec, digestCodec = codec } of fieldsOf(command.op)) {
+    digestCodec.write(out, fieldIn(command, name));
+  }
+}
+
+/** For notes, whose form saved runs fix: `put x=1 and 3 more`. Summaries use `summarizeBatch`. */
+export function describeBatch([first, ...more]: Batch): string {
+  if (!first) return '';
+  return shorten(shortCommand(first.command)) + (more.length > 0 ? ` and ${more.length} more` : '');
+}

@@ -1,0 +1,80 @@
+/**
+ * Threshold signatures: any f + 1 shares of one body give the same signature, and f shares tell nothing about it. A
+ * share travels like the share of an aggregate (`sayWithShare`), and a core asks its host to combine shares.
+ *
+ * The hash of such a signature is a common coin (CC10). Under a second key (HB-9), the signature of a label is the key
+ * that opens what was encrypted for this label (Boneh and Franklin, 2001). So a copy of a ciphertext under another label
+ * does not open, and because the signature is unique, a bad ciphertext is empty for all replicas alike.
+ */
+import * as v from 'valibot';
+import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import type { Bit } from '#protocols/shared/contract/instances.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
+import { shareSchema } from './aggregate.ts';
+import type { Batch } from '../requests/signed-batch.ts';
+import { signatureSchema, type Signed, type Statement } from './signed.ts';
+
+/** CC10: the name of a coin. Like every signature, its shares also cover the cluster and the epoch (K8). */
+export interface CoinName {
+  readonly kind: 'COIN';
+  readonly instance: number;
+  readonly round: number;
+}
+
+/** What a ciphertext is made for. A share of this body helps to open this ciphertext, and no other. */
+export interface CiphertextLabel {
+  readonly kind: 'DECRYPT';
+  readonly instance: number;
+  /** A place in the roster. */
+  readonly proposer: number;
+}
+
+/** `shares`: equal bodies of distinct voters, at least {@link sharesNeeded}. */
+export type ThresholdJob =
+  | { readonly type: 'coin'; readonly shares: readonly Signed<CoinName>[] }
+  | { readonly type: 'encrypt'; readonly body: CiphertextLabel; readonly batch: Batch }
+  | {
+      readonly type: 'decrypt';
+      readonly shares: readonly Signed<CiphertextLabel>[];
+      readonly ciphertext: string;
+    };
+
+/** If the shares of a job do not give the signature, the answer is `falseShares`, as for an aggregate. */
+export type ThresholdAnswer =
+  | { readonly type: 'coin'; readonly body: CoinName; readonly coin: Bit }
+  | { readonly type: 'encrypted'; readonly body: CiphertextLabel; readonly ciphertext: string }
+  /** The host has verified the clients' signatures. `batch` is empty if it does not open, parse or verify. */
+  | { readonly type: 'decrypted'; readonly body: CiphertextLabel; readonly batch: Batch };
+
+/** One more than the liars have. */
+export const sharesNeeded = (n: number): number => faultsTolerated(n) + 1;
+
+/** Which of the two dealt keys signs a body. */
+export type Secret = (CoinName | CiphertextLabel)['kind'];
+export const secretOf = ({ kind }: Statement): Secret => (kind === 'DECRYPT' ? kind : 'COIN');
+
+/** The schema of a statement with this body and a share. */
+function withShare<B extends Statement>(
+  body: v.GenericSchema<unknown, B>,
+): v.GenericSchema<unknown, Signed<B>> {
+  const signed = { body, signer: replicaIdSchema, signature: signatureSchema };
+  return v.strictObject({ ...signed, share: shareSchema });
+}
+
+export const roundSchema = v.pipe(integerSchema, v.minValue(1));
+
+export const coinShareSchema = withShare<CoinName>(
+  v.strictObject({ kind: v.literal('COIN'), instance: integerSchema, round: roundSchema }),
+);
+
+export const decryptionShareSchema = withShare<CiphertextLabel>(
+  v.strictObject({ kind: v.literal('DECRYPT'), instance: integerSchema, proposer: integerSchema }),
+);
+
+/** Hex digits: two for each byte of the batch as JSON, and at most 224 more. */
+export const ciphertextSchema = v.pipe(
+  v.string(),
+  v.maxLength(limits.messageBytesMax),
+  v.regex(/^[0-9a-f]*$/),
+);

@@ -1,0 +1,231 @@
+/**
+ * A replica copies the log of another one, in parts of bounded size. It keeps the parts aside, and its own log stays
+ * as it is until the copy is complete. So a label of the log (VR's last normal view, Zab's current epoch) is never
+ * newer than the log. The protocol puts `Wanted` and `CatchUpPart` into its own messages, and decides who may answer.
+ */
+import * as v from 'valibot';
+import { integerSchema } from '#protocols/shared/contract/client.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Write } from '#protocols/shared/contract/replica.ts';
+import { replaceFrom } from './durable.ts';
+import {
+  baseDuringTransfers,
+  mayServeEntries,
+  type TransferSource,
+  servePiece,
+  type Wanted,
+} from './transfers.ts';
+import {
+  bytesOfEntries,
+  entriesFrom,
+  entryAt,
+  lastIndexOf,
+  latestConfiguration,
+  type LogEntry,
+} from './log.ts';
+import { entriesSchema } from './messages.ts';
+import { collect, type Collected, type Piece, pieceFields } from './pieces.ts';
+import { compact, replaceAll } from './snapshots.ts';
+import type { LogCore, LogState } from './state.ts';
+
+/** Entries of a log, or a piece of the snapshot that has replaced them. */
+export interface CatchUpPart {
+  /** The index before `entries`, or the last index of the snapshot. */
+  readonly after: number;
+  readonly entries: readonly LogEntry[];
+  readonly piece: SnapshotPiece | null;
+  /** The end of the sender's log, and its commit index. */
+  readonly last: number;
+  readonly commit: number;
+}
+
+interface SnapshotPiece extends Piece {
+  /** The term of the snapshot's last entry. */
+  readonly term: number;
+}
+
+/** The log of another replica, as far as it has arrived. */
+export interface Copy {
+  readonly from: ReplicaId;
+  /** `entries` follow this index. Up to it, the replica's own log or `snapshot` equals the log of `from`. */
+  after: number;
+  entries: LogEntry[];
+  snapshot: (Collected & { readonly term: number }) | null;
+  /** New entries that `from` has sent meanwhile, by index. They join `entries` once these reach them. */
+  readonly ahead: Map<number, LogEntry>;
+  /** The copy is complete at this index: the end of the log when its first part was sent. */
+  last: number | null;
+  /** The highest commit index that a part has named. */
+  commit: number;
+}
+
+export const wantedSchema = v.strictObject({
+  after: integerSchema,
+  snapshot: integerSchema,
+  offset: integerSchema,
+});
+
+export const partSchema: v.GenericSchema<unknown, CatchUpPart> = v.strictObject({
+  after: integerSchema,
+  entries: entriesSchema,
+  piece: v.nullable(v.strictObject({ term: integerSchema, ...pieceFields })),
+  last: integerSchema,
+  commit: integerSchema,
+});
+
+/** Up to `after` the replica's log must be known to equal that of `from`, as it does up to its commit index. */
+export function beginCopy(from: ReplicaId, after: number): Copy {
+  return { from, after, entries: [], snapshot: null, ahead: new Map(), last: null, commit: 0 };
+}
+
+/** The part that `copy` needs next. */
+export function wantedBy(copy: Copy): Wanted {
+  if (copy.snapshot && !copy.snapshot.done) {
+    // The replica's own position is gone from the sender's log, so any index below the base asks for the snapshot.
+    return { after: 0, snapshot: copy.after, offset: copy.snapshot.data.length };
+  }
+  return { after: endOfCopy(copy), snapshot: 0, offset: 0 };
+}
+
+/** The last index of what has arrived. */
+export function endOfCopy(copy: Copy): number {
+  return copy.after + copy.entries.length;
+}
+
+/** Whether its snapshot has arrived only in part. Until the rest has, no entries can follow. */
+function lacksPieces(copy: Copy): boolean {
+  return copy.snapshot !== null && !copy.snapshot.done;
+}
+
+/** The entries after the index `after`, which is at least the base of the log. */
+export function partAfter({ log, commitIndex }: LogState, after: number): CatchUpPart {
+  const entries = entriesFrom(log, after + 1);
+  return { after, entries, piece: null, last: lastIndexOf(log), commit: commitIndex };
+}
+
+/** The answer to `wanted`; `null` if `asker` has used up its quota, and must ask again later. */
+export function partFor(
+  source: TransferSource,
+  asker: ReplicaId,
+  wanted: Wanted,
+): CatchUpPart | null {
+  const { log, snapshot, commitIndex: commit } = source.state;
+  if (!snapshot || wanted.after >= log.baseIndex) {
+    const part = partAfter(source.state, wanted.after);
+    const { after, entries } = part;
+    const span = { after, last: after + entries.length, bytes: () => bytesOfEntries(entries) };
+    return mayServeEntries(source, asker, span) ? part : null;
+  }
+  const newest = { position: snapshot.lastIncludedIndex, snapshot };
+  const served = servePiece(source, asker, wanted, newest);
+  if (!served) return null;
+  const piece = { term: served.snapshot.lastIncludedTerm, ...served.piece };
+  return { after: served.position, entries: [], piece, last: lastIndexOf(log), commit };
+}
+
+/** Takes a snapshot if one is due. The log keeps the entries that other replicas are about to copy. */
+export function compactIfDue(source: TransferSource): void {
+  const { state, rules } = source;
+  if (!rules.isSnapshotDue(state)) return;
+  const { log, lastApplied, receivers } = state;
+  const base = baseDuringTransfers(
+    receivers,
+    rules.baseAfterSnapshot(log, lastApplied),
+    lastApplied,
+  );
+  compact(source, Math.max(log.baseIndex, base));
+}
+
+/** K11: no honest log is longer than this above its snapshot. */
+const entriesMax = 2 * (limits.uncommittedEntriesMax + limits.entriesPerSnapshot);
+
+/**
+ * Keeps the entries after the index `after`, which the source of the copy has just ordered. Otherwise the replica would
+ * have to ask for them too, one part in each round trip, and people may write faster than that.
+ */
+export function keepAhead({ ahead }: Copy, after: number, entries: readonly LogEntry[]): void {
+  if (ahead.size > entriesMax) return;
+  for (const [i, entry] of entries.entries()) ahead.set(after + 1 + i, entry);
+}
+
+/** Adds what is new in `part`. Returns whether the copy grew or is complete: if not, the part was repeated or early. */
+export function addPart(copy: Copy, part: CatchUpPart): boolean {
+  copy.last ??= part.last;
+  copy.commit = Math.max(copy.commit, part.commit);
+  const hasGrown = part.piece ? addPiece(copy, part.after, part.piece) : addEntries(copy, part);
+  if (hasGrown) joinAhead(copy);
+  return hasGrown || isComplete(copy);
+}
+
+function addEntries(copy: Copy, part: CatchUpPart): boolean {
+  if (lacksPieces(copy)) return false;
+  if (copy.entries.length > entriesMax) return false;
+  const leavesGap = part.after > endOfCopy(copy);
+  if (leavesGap) return false;
+  const fresh = part.entries.slice(endOfCopy(copy) - part.after);
+  copy.entries.push(...fresh);
+  return fresh.length > 0;
+}
+
+/** Adds those of the entries kept by `keepAhead` that now follow without a gap. */
+function joinAhead(copy: Copy): void {
+  if (lacksPieces(copy)) return;
+  for (;;) {
+    const next = copy.ahead.get(endOfCopy(copy) + 1);
+    if (!next) return;
+    copy.entries.push(next);
+  }
+}
+
+function addPiece(copy: Copy, index: number, piece: SnapshotPiece): boolean {
+  // K7: the log must be able to grow after it.
+  if (index > limits.integerMax / 2) return false;
+  if (piece.offset === 0 && index > endOfCopy(copy)) {
+    copy.after = index;
+    copy.entries = [];
+    copy.snapshot = { term: piece.term, data: '', done: false };
+  }
+  if (copy.snapshot === null || index !== copy.after) return false;
+  return collect(copy.snapshot, piece);
+}
+
+/** Whether `copy` has all that the sender's log held when its first part was sent. */
+export function isComplete(copy: Copy): boolean {
+  if (copy.last === null || lacksPieces(copy)) return false;
+  return endOfCopy(copy) >= copy.last;
+}
+
+/**
+ * Makes the log equal to the complete `copy`: it ends where the copy ends, unless committed entries follow. Returns the
+ * writes, which the caller persists together with its label; `null` if the copy's snapshot is damaged. The caller also
+ * raises the commit index.
+ */
+export function adoptCopy(core: LogCore, copy: Copy): Write[] | null {
+  const { state } = core;
+  const { from, after, entries, snapshot } = copy;
+  let writes: Write[] | null = [];
+  if (snapshot && after > state.commitIndex) {
+    const { configuration } = latestConfiguration(state.log);
+    const { term: lastIncludedTerm, data } = snapshot;
+    writes = replaceAll(core, {
+      lastIncludedIndex: after,
+      lastIncludedTerm,
+      configuration,
+      data,
+    });
+    if (!writes) return null;
+    const note = { note: 'snapshotRestored', lastIncludedIndex: after, from } as const;
+    core.effects.push({ type: 'note', note });
+  }
+  // Entries that the log has already are not written again.
+  let kept = Math.max(after, state.commitIndex);
+  while (isSameEntry(entryAt(state.log, kept + 1), entries[kept - after])) kept++;
+  return [...writes, ...replaceFrom(core, from, kept + 1, entries.slice(kept - after))];
+}
+
+function isSameEntry(a: LogEntry | undefined, b: LogEntry | undefined): boolean {
+  if (!a || !b || a.term !== b.term) return false;
+  if (a.kind !== 'command' || b.kind !== 'command') return a.kind === b.kind;
+  return a.request.client === b.request.client && a.request.seq === b.request.seq;
+}

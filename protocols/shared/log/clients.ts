@@ -1,0 +1,69 @@
+/**
+ * What a protocol calls on behalf of clients. A replica keeps the requests and queries of its clients until they are
+ * answered, and hands them to each new leader at once. So no client has to wait for its own timer after an election.
+ */
+import {
+  type ClientMessage,
+  type ClientRequest,
+  isQuery,
+} from '#protocols/shared/contract/client.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { ForClients } from './messages.ts';
+import { askNewLeader, onQueries, onReadIndex, onReadIndexResponse, updateReads } from './reads.ts';
+import {
+  onForwardReplies,
+  onForwardRequests,
+  forwardOrOrder,
+  queueAgain,
+  acceptRequests,
+} from './requests.ts';
+import type { LogCore, LogState } from './state.ts';
+
+/**
+ * Receives the queries and requests of this replica's own clients. In Raft §8 clients send everything to the leader;
+ * here any replica is their *contact*, and returns the answer (R41).
+ */
+export function onRequest(core: LogCore, messages: readonly ClientMessage[]): void {
+  onQueries(core, messages.filter(isQuery));
+  acceptRequests(core, core.state.self, messages.filter(isRequest));
+}
+
+function isRequest(message: ClientMessage): message is ClientRequest {
+  return !isQuery(message);
+}
+
+/**
+ * Passes on to its handler a message that another replica sends on behalf of clients. Our addition to Raft §8 (R38,
+ * R41).
+ */
+export function onForClients(core: LogCore, from: ReplicaId, message: ForClients): void {
+  switch (message.type) {
+    case 'ForwardRequests':
+      return onForwardRequests(core, from, message.requests);
+    case 'ForwardReplies':
+      return onForwardReplies(core, message);
+    case 'ReadIndex':
+      return onReadIndex(core, from, message);
+    case 'ReadIndexResponse':
+      return onReadIndexResponse(core, from, message);
+  }
+}
+
+/** After every step: continues with all that waits for a leader, for its turn, or for an index. */
+export function updateClients(core: LogCore): void {
+  const { state } = core;
+  if (hasLeaderChanged(state)) {
+    const { leaderId: leader, currentTerm: term } = state;
+    state.handedTo = leader === null ? null : { leader, term };
+    queueAgain(core);
+    askNewLeader(core);
+  }
+  forwardOrOrder(core);
+  updateReads(core);
+}
+
+/** The same replica in a later term counts as another leader: it may have dropped what it was handed. */
+function hasLeaderChanged({ handedTo, leaderId, currentTerm }: LogState): boolean {
+  if (handedTo === null) return leaderId !== null;
+  return handedTo.leader !== leaderId || handedTo.term !== currentTerm;
+}

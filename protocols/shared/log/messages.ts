@@ -1,0 +1,169 @@
+/** The messages and the forms of entries that all protocols on the layer share. */
+import * as v from 'valibot';
+import {
+  clientIdSchema,
+  type ClientReply,
+  clientReplySchema,
+  type ClientRequest,
+  clientRequestSchema,
+  integerSchema,
+  type ReadMode,
+} from '#protocols/shared/contract/client.ts';
+import type { Codec } from '#protocols/shared/kit/encoding/binary.ts';
+import { type Command, commandOps, fieldsOf } from '#protocols/shared/contract/commands.ts';
+import type { ClientId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import {
+  clientIdBlock,
+  constant,
+  integerBlock,
+  recordBlock,
+  variant,
+} from '#protocols/shared/kit/encoding/binary-blocks.ts';
+import { configurationSchema, type LogEntry, type LogPosition } from './log.ts';
+
+// Messages between replicas on behalf of clients: forwarded requests, their answers, and reads (§8).
+
+/**
+ * Identifies a request for a read index. The number alone is not enough: after a restart, a replica could take an
+ * answer to its earlier incarnation for a new one, with an index that is too low.
+ */
+export interface ReadContext {
+  readonly incarnation: number;
+  readonly number: number;
+}
+
+/** A follower asks the leader which index it must have applied to answer its queries (dissertation §6.4, R38). */
+export interface ReadIndex {
+  readonly type: 'ReadIndex';
+  readonly context: ReadContext;
+  /** Whether a lease is enough. */
+  readonly read: LeaderRead;
+}
+
+/** `success` is false from a replica that does not lead, or owes too many answers. */
+export type ReadIndexResponse =
+  | {
+      readonly type: 'ReadIndexResponse';
+      readonly success: true;
+      readonly context: ReadContext;
+      readonly served: LeaderRead;
+      readonly index: number;
+    }
+  | {
+      readonly type: 'ReadIndexResponse';
+      readonly success: false;
+      readonly context: ReadContext;
+    };
+
+/** The read modes that the layer serves. */
+export const logReads = ['index', 'lease', 'local'] as const satisfies readonly ReadMode[];
+
+/** The read modes that need the leader. */
+export type LeaderRead = Exclude<(typeof logReads)[number], 'local'>;
+
+/** A follower forwards its clients' requests to its leader (§8). Only once, so outdated hints cannot cause a loop. */
+interface ForwardRequests {
+  readonly type: 'ForwardRequests';
+  readonly requests: readonly ClientRequest[];
+}
+
+/** The leader returns the answers to the replica that forwarded the requests. */
+export interface ForwardReplies {
+  readonly type: 'ForwardReplies';
+  readonly replies: readonly AddressedReply[];
+}
+
+export interface AddressedReply {
+  readonly client: ClientId;
+  readonly reply: ClientReply;
+}
+
+export type ForClients = ReadIndex | ReadIndexResponse | ForwardRequests | ForwardReplies;
+
+const readContextSchema = v.strictObject({ incarnation: integerSchema, number: integerSchema });
+const leaderReadSchema = v.picklist(['index', 'lease']);
+
+// The count is checked before the items, as for entries.
+const requestsSchema = v.pipe(
+  v.custom<unknown[]>((x) => Array.isArray(x) && x.length <= limits.requestsPerMessageMax),
+  v.array(clientRequestSchema),
+);
+
+const repliesSchema = v.pipe(
+  v.custom<unknown[]>((x) => Array.isArray(x) && x.length <= limits.requestsPerMessageMax),
+  v.array(v.strictObject({ client: clientIdSchema, reply: clientReplySchema })),
+);
+
+export const forClientsSchemas = [
+  v.strictObject({
+    type: v.literal('ReadIndex'),
+    context: readContextSchema,
+    read: leaderReadSchema,
+  }),
+  v.variant('success', [
+    v.strictObject({
+      type: v.literal('ReadIndexResponse'),
+      success: v.literal(true),
+      context: readContextSchema,
+      served: leaderReadSchema,
+      index: integerSchema,
+    }),
+    v.strictObject({
+      type: v.literal('ReadIndexResponse'),
+      success: v.literal(false),
+      context: readContextSchema,
+    }),
+  ]),
+  v.strictObject({ type: v.literal('ForwardRequests'), requests: requestsSchema }),
+  v.strictObject({ type: v.literal('ForwardReplies'), replies: repliesSchema }),
+] as const;
+
+export const logEntrySchema: v.GenericSchema<unknown, LogEntry> = v.variant('kind', [
+  v.strictObject({
+    kind: v.literal('command'),
+    term: integerSchema,
+    request: clientRequestSchema,
+  }),
+  v.strictObject({ kind: v.literal('noop'), term: integerSchema }),
+  v.strictObject({
+    kind: v.literal('config'),
+    term: integerSchema,
+    configuration: configurationSchema,
+  }),
+]);
+
+export const logPositionSchema: v.GenericSchema<unknown, LogPosition> = v.strictObject({
+  index: integerSchema,
+  term: integerSchema,
+});
+
+// The count is checked before the items: a list of a million must not cost a million checks.
+export const entriesSchema = v.pipe(
+  v.custom<unknown[]>((x) => Array.isArray(x) && x.length <= limits.entriesPerAppendMax),
+  v.array(logEntrySchema),
+);
+
+const command = variant<Command, 'op'>(
+  'op',
+  commandOps.map((op) => {
+    const fields = Object.fromEntries(fieldsOf(op).map(({ name, codec }) => [name, codec]));
+    return [op, recordBlock({ op: constant(op), ...fields }) as Codec<Command>];
+  }),
+);
+
+export const requestCodec = recordBlock<ClientRequest>({
+  client: clientIdBlock,
+  seq: integerBlock,
+  ackedBelow: integerBlock,
+  command,
+});
+
+/** The binary form of an entry. A configuration has none: its message travels as JSON. */
+export const entryCodec = variant<LogEntry, 'kind'>('kind', [
+  [
+    'command',
+    recordBlock({ kind: constant('command'), term: integerBlock, request: requestCodec }),
+  ],
+  ['noop', recordBlock({ kind: constant('noop'), term: integerBlock })],
+]);

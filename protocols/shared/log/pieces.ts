@@ -1,0 +1,44 @@
+/** A snapshot travels in pieces of its text: the sender cuts them, and the receiver collects them in order. */
+import * as v from 'valibot';
+import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { wellFormed } from '#protocols/shared/contract/commands.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { sliceOf } from '#protocols/shared/kit/encoding/slices.ts';
+
+export interface Piece {
+  /** How many characters of the text come before `data`. */
+  readonly offset: number;
+  readonly data: string;
+  /** Whether it is the last piece. */
+  readonly done: boolean;
+}
+
+/** The fields of a `Piece`, for the schema of a message that also names its snapshot. */
+export const pieceFields = {
+  offset: integerSchema,
+  data: v.pipe(v.string(), v.maxLength(limits.pieceCharactersMax), wellFormed),
+  done: v.boolean(),
+};
+
+/** The piece of `text` that begins at `offset`. Any offset gives a piece that passes the schema. */
+export function pieceOf(text: string, offset: number, charactersMax: number): Piece {
+  const data = sliceOf(text, offset, charactersMax).toWellFormed();
+  return { offset, data, done: offset + data.length >= text.length };
+}
+
+/** The text of one snapshot, as far as it has arrived. */
+export interface Collected {
+  data: string;
+  done: boolean;
+}
+
+/** Adds `piece` if it is the next one, and returns whether it was. K11: the text is bounded. */
+export function collect(collected: Collected, { offset, data, done }: Piece): boolean {
+  if (collected.done) return false;
+  const isNext = offset === collected.data.length && data !== '';
+  if (!isNext) return false;
+  if (offset + data.length > limits.snapshotCharactersMax) return false;
+  collected.data += data;
+  collected.done = done;
+  return true;
+}

@@ -1,0 +1,214 @@
+/**
+ * Reads outside the log (dissertation §6.4). The replica that receives a query asks the leader for a read index, and
+ * answers from its own state once it has applied that entry. The leader does the same with its own queries.
+ */
+import type { ClientQuery, Refusal } from '#protocols/shared/contract/client.ts';
+import { type MemberId, ownerOf, type ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { ReadIndex, ReadIndexResponse } from './messages.ts';
+import {
+  type LogCore,
+  type Leading,
+  leadingOf,
+  type OwedReadIndex,
+  type WaitingQuery,
+} from './state.ts';
+
+/**
+ * Keeps the queries of this replica's clients, and asks the leader for a read index (dissertation §6.4). A query is
+ * never answered from a state older than its client has seen, whatever index the leader gives (R40).
+ */
+export function onQueries(core: LogCore, queries: readonly ClientQuery[]): void {
+  const { role, queries: all } = core.state;
+  if (role.name === 'stopped') return refuseQueries(core, queries, 'stopped-voting');
+  const arrived = queries.map((query): WaitingQuery => {
+    const { read, minIndex } = query;
+    return { query, served: read, needsIndex: read !== 'local', asked: null, index: minIndex };
+  });
+  for (const waiting of arrived) {
+    const key = `${waiting.query.client} ${waiting.query.query}`;
+    all.delete(key);
+    all.set(key, waiting);
+  }
+  if (all.size > limits.queriesWaitingMax) refuseQueries(core, evictQueries(all), 'overloaded');
+  askLeader(core, arrived);
+}
+
+/** K11: too many queries wait, so the members that have the most lose their oldest. Returns those. */
+function evictQueries(all: Map<string, WaitingQuery>): ClientQuery[] {
+  const shares = new Map<MemberId, string[]>();
+  for (const [key, { query }] of all) {
+    const member = ownerOf(query.client);
+    const share = shares.get(member) ?? [];
+    share.push(key);
+    shares.set(member, share);
+  }
+  const evicted: ClientQuery[] = [];
+  while (all.size > limits.queriesWaitingMax) {
+    const largest = [...shares.values()].reduce((a, b) => (b.length > a.length ? b : a));
+    const key = largest.shift() as string;
+    evicted.push(queryOf(all.get(key) as WaitingQuery));
+    all.delete(key);
+  }
+  return evicted;
+}
+
+/** R41: the leader has changed, so the questions to the former one get no answer. */
+export function askNewLeader(core: LogCore): void {
+  askLeader(core, [...core.state.queries.values()]);
+}
+
+/**
+ * Queries with the same read mode share one read index. A query that is refused here waits for the next leader, while
+ * its client may try another replica.
+ */
+function askLeader(core: LogCore, queries: readonly WaitingQuery[]): void {
+  const { state, effects } = core;
+  const { self, leaderId, incarnation } = state;
+  for (const read of ['index', 'lease'] as const) {
+    const alike = queries.filter(({ query, needsIndex }) => needsIndex && query.read === read);
+    if (alike.length === 0) continue;
+    const context = { incarnation, number: ++state.readIndicesAsked };
+    for (const waiting of alike) waiting.asked = context.number;
+    const leader = leadingOf(state);
+    if (leaderId === null) {
+      refuseQueries(core, alike.map(queryOf), 'no-leader');
+    } else if (!leader) {
+      effects.push({ type: 'send', to: [leaderId], message: { type: 'ReadIndex', context, read } });
+    } else {
+      const isQueued = queueReadIndex(leader, { to: self, context, read });
+      if (!isQueued) refuseQueries(core, alike.map(queryOf), 'overloaded');
+    }
+  }
+}
+
+const queryOf = ({ query }: WaitingQuery): ClientQuery => query;
+
+/**
+ * Gives the leader's read index to the queries that wait for it, or refuses them (dissertation §6.4, R38). Ignores an
+ * answer meant for an earlier incarnation, or for an abandoned question.
+ */
+export function onReadIndexResponse(
+  core: LogCore,
+  from: ReplicaId,
+  response: ReadIndexResponse,
+): void {
+  const { incarnation, leaderId, queries } = core.state;
+  const { context } = response;
+  if (context.incarnation !== incarnation || from !== leaderId) return;
+  const answered = [...queries.values()].filter(({ asked }) => asked === context.number);
+  for (const waiting of answered) {
+    waiting.asked = null;
+    if (!response.success) continue;
+    waiting.needsIndex = false;
+    waiting.served = response.served;
+    waiting.index = Math.max(waiting.index, response.index);
+  }
+  if (!response.success) refuseQueries(core, answered.map(queryOf), 'not-leader');
+}
+
+/** After every step: gives the read indices that are confirmed, and answers the queries whose index is applied. */
+export function updateReads(core: LogCore): void {
+  const { state } = core;
+  for (const response of updateReadIndices(core)) onReadIndexResponse(core, state.self, response);
+  for (const [key, waiting] of state.queries) {
+    if (waiting.needsIndex || waiting.index > state.lastApplied) continue;
+    answerQuery(core, waiting);
+    state.queries.delete(key);
+  }
+}
+
+function answerQuery({ state, context, effects }: LogCore, { query, served }: WaitingQuery): void {
+  const { lastApplied: index, leaderId: leader } = state;
+  const result = context.service.query(query.key);
+  const reply = { type: 'read', query: query.query, served, index, result, leader } as const;
+  effects.push({ type: 'reply', to: query.client, reply });
+}
+
+function refuseQueries(
+  { state, effects }: LogCore,
+  queries: readonly ClientQuery[],
+  reason: Refusal,
+): void {
+  if (queries.length === 0) return;
+  const { leaderId: leader } = state;
+  effects.push({ type: 'note', note: { note: 'queriesRefused', reason, count: queries.length } });
+  for (const { client, query } of queries) {
+    const reply = { type: 'readRefused', query, reason, leader } as const;
+    effects.push({ type: 'reply', to: client, reply });
+  }
+}
+
+// The leader's part in reads without the log (dissertation §6.4). It gives a *read index*: a replica that has applied
+// this index may answer. First a round of heartbeats must confirm that no other replica led when the leader was asked.
+// Many questions share one round. The leader numbers its rounds itself and never uses numbers of those who ask.
+
+/**
+ * A follower asks for a read index: the leader queues the question until a round confirms that it still leads. Any
+ * other replica refuses (dissertation §6.4, R38).
+ */
+export function onReadIndex(core: LogCore, from: ReplicaId, { context, read }: ReadIndex): void {
+  const { state, effects } = core;
+  const leader = leadingOf(state);
+  if (leader && queueReadIndex(leader, { to: from, context, read })) return;
+  const message = { type: 'ReadIndexResponse', success: false, context } as const;
+  effects.push({ type: 'send', to: [from], message });
+}
+
+/** Notes that a read index is owed. K11: `false` if the asker already holds as many places as are left free. */
+function queueReadIndex(
+  leader: Leading,
+  asked: Pick<OwedReadIndex, 'to' | 'context' | 'read'>,
+): boolean {
+  const free = limits.readIndicesOwedMax - leader.owed.length;
+  if (leader.owed.filter(({ to }) => to === asked.to).length >= free) return false;
+  leader.owed.push({ ...asked, index: null, after: leader.round });
+  return true;
+}
+
+/** After every step: sends confirmed read indices and begins a round for the rest. Returns the leader's own. */
+function updateReadIndices(core: LogCore): ReadIndexResponse[] {
+  const { state, leaderHooks } = core;
+  const leader = leadingOf(state);
+  if (!leader || leader.owed.length === 0) return [];
+  const { commitIndex } = state;
+  if (!leaderHooks.mayGiveReadIndex(core, leader)) return [];
+  for (const owed of leader.owed) {
+    if (owed.index !== null) continue;
+    owed.index = commitIndex;
+    owed.after = leader.round;
+  }
+  const own = giveConfirmed(core, leader);
+  // While a round for reads is unconfirmed, new questions wait for the next one, which may be a heartbeat.
+  const needsRound = leader.owed.some(({ after }) => after >= leader.round);
+  if (!needsRound) return own;
+  if (leader.readRound > leaderHooks.roundConfirmed(core, leader)) return own;
+  leaderHooks.beginRound(core, leader);
+  leader.readRound = leader.round;
+  // A single voter confirms its own round at once.
+  return [...own, ...giveConfirmed(core, leader)];
+}
+
+/** R36 (2) and (3): gives an index if a round begun after it is confirmed; or, for lease reads, under a lease (R39). */
+function giveConfirmed(core: LogCore, leader: Leading): ReadIndexResponse[] {
+  const { state, leaderHooks, effects } = core;
+  const confirmed = leaderHooks.roundConfirmed(core, leader);
+  const mayRelyOnLease = leaderHooks.holdsLease?.(core, leader, confirmed) ?? false;
+  const own: ReadIndexResponse[] = [];
+  const left: OwedReadIndex[] = [];
+  for (const owed of leader.owed) {
+    const { to, context, index } = owed;
+    const isConfirmed = confirmed > owed.after;
+    const isUnderLease = owed.read === 'lease' && mayRelyOnLease;
+    if (index === null || !(isConfirmed || isUnderLease)) {
+      left.push(owed);
+      continue;
+    }
+    const served = isConfirmed ? 'index' : 'lease';
+    const message = { type: 'ReadIndexResponse', success: true, context, served, index } as const;
+    if (to === state.self) own.push(message);
+    else effects.push({ type: 'send', to: [to], message });
+  }
+  leader.owed.splice(0, Infinity, ...left);
+  return own;
+}

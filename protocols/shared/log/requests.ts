@@ -1,0 +1,231 @@
+/**
+ * Clients' requests (§8). A request waits in a pool until a leader is known and its member has its turn (K11). Then a
+ * follower forwards it, and the leader orders it. Both keep it until it is answered (R41).
+ */
+import type { ClientRequest, Refusal } from '#protocols/shared/contract/client.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { RequestOutcome } from '#protocols/shared/contract/sessions.ts';
+import {
+  cutIntoBatches,
+  replyBytes,
+  requestBytes,
+} from '#protocols/shared/kit/requests/batches.ts';
+import { RequestPool } from '#protocols/shared/kit/requests/request-pool.ts';
+import type { AddressedReply, ForwardReplies } from './messages.ts';
+import { type LogCore, leadingOf, type LogState, type OpenRequest } from './state.ts';
+
+/**
+ * Keeps the requests of clients that wait at the replica `contact`. While no leader can order them, it also refuses them:
+ * this replica may be cut off, and then their clients do better elsewhere.
+ */
+export function acceptRequests(
+  core: LogCore,
+  contact: ReplicaId,
+  requests: readonly ClientRequest[],
+): void {
+  const { state, leaderHooks } = core;
+  if (state.role.name === 'stopped')
+    return refuseRequests(core, contact, requests, 'stopped-voting');
+  const leader = leadingOf(state);
+  if (!leader) forwardAgain(core, requests);
+  const tooMany: ClientRequest[] = [];
+  const kept: ClientRequest[] = [];
+  for (const request of requests) {
+    if (keepOpen(state, contact, request)) kept.push(request);
+    else tooMany.push(request);
+  }
+  refuseRequests(core, contact, tooMany, 'overloaded');
+  const reason = leader && leaderHooks.reasonToWait?.(leader);
+  if (reason) refuseRequests(core, contact, kept, reason);
+  if (state.leaderId === null) refuseRequests(core, contact, kept, 'no-leader');
+}
+
+/** A request that is open already only gets another contact. `false` if its member has used up its share. */
+function keepOpen({ open }: LogState, contact: ReplicaId, request: ClientRequest): boolean {
+  const known = open.passed.get(request) ?? open.queued.get(request);
+  if (known) {
+    if (!known.contacts.includes(contact)) known.contacts = [...known.contacts, contact];
+    return true;
+  }
+  if (!open.queued.hasRoomFor(request)) return false;
+  const { client, seq } = request;
+  open.queued.add({ client, seq, request, bytes: requestBytes(request), contacts: [contact] });
+  return true;
+}
+
+/**
+ * A client repeats its requests, so a message may be lost. If they are still queued, they may wait behind lost requests
+ * that no client repeats any more. So the first of those is forwarded again too.
+ */
+function forwardAgain(core: LogCore, requests: readonly ClientRequest[]): void {
+  const { queued, passed } = core.state.open;
+  const again = requests.filter((request) => passed.has(request));
+  if (requests.some((request) => queued.has(request))) {
+    const [first] = passed.inTurn();
+    if (first) again.push(first.request);
+  }
+  forward(core, again);
+}
+
+/**
+ * Accepts the requests that a follower has forwarded, or refuses them if this replica does not lead. They are never
+ * forwarded again: both replicas may have an outdated leader. Our addition to Raft §8 (R41).
+ */
+export function onForwardRequests(
+  core: LogCore,
+  from: ReplicaId,
+  requests: readonly ClientRequest[],
+): void {
+  const { name } = core.state.role;
+  if (name === 'leader' || name === 'stopped') acceptRequests(core, from, requests);
+  else refuseRequests(core, from, requests, 'not-leader');
+}
+
+/**
+ * Returns the leader's answers to this replica's clients. A refused request stays open, since the next leader may
+ * order it. Our addition to Raft §8 (R41).
+ */
+export function onForwardReplies(core: LogCore, message: ForwardReplies): void {
+  const { state, effects } = core;
+  for (const { client, reply } of message.replies) {
+    if (reply.type === 'done') closeRequest(state, { client, seq: reply.seq });
+    effects.push({ type: 'reply', to: client, reply });
+  }
+}
+
+/** R41: the leader has changed, and may never have ordered what it was passed. Other contacts do the same themselves. */
+export function queueAgain(core: LogCore): void {
+  const { open, self } = core.state;
+  const all = [...open.passed.inTurn(), ...open.queued.inTurn()];
+  const own = all.filter(({ contacts }) => contacts.includes(self));
+  open.queued = new RequestPool();
+  open.passed = new RequestPool();
+  open.bytesPassed = 0;
+  for (const one of own) open.queued.add({ ...one, contacts: [self] });
+}
+
+/** Forwards or orders the requests whose turn it is. All of one step become one append (§5.3). */
+export function forwardOrOrder(core: LogCore): void {
+  const { state, rules, leaderHooks } = core;
+  if (state.open.queued.size === 0 || state.leaderId === null) return;
+  const leader = leadingOf(state);
+  if (!leader) return forward(core, nextInTurn(core, Infinity));
+  if (leaderHooks.reasonToWait?.(leader)) return;
+  const next = nextInTurn(core, rules.roomForRequests(state));
+  const admitted = leaderHooks.admit?.(core, leader, next) ?? next;
+  const term = state.currentTerm;
+  const entries = admitted.map((request) => ({ kind: 'command', term, request }) as const);
+  if (entries.length > 0) leaderHooks.order(core, leader, entries);
+}
+
+/** Moves requests from `queued` to `passed`, as many as fit (R21). §8: one that has executed is answered at once. */
+function nextInTurn(core: LogCore, countMax: number): ClientRequest[] {
+  const { open } = core.state;
+  const next: ClientRequest[] = [];
+  const replies: Replies = new Map();
+  for (const one of open.queued.inTurn()) {
+    const outcome = core.context.service.outcomeOf(one);
+    if (outcome) {
+      addReply(core, one, outcome, replies);
+      continue;
+    }
+    const bytes = open.bytesPassed + one.bytes;
+    if (next.length >= countMax || bytes > limits.requestBytesPassedMax) break;
+    open.queued.delete(one);
+    open.passed.add(one);
+    open.bytesPassed = bytes;
+    next.push(one.request);
+  }
+  answerAll(core, replies);
+  return next;
+}
+
+function forward({ state, effects }: LogCore, requests: readonly ClientRequest[]): void {
+  if (state.leaderId === null) return;
+  for (const batch of cutIntoBatches(requests, requestBytes, limits.requestsPerMessageMax)) {
+    const message = { type: 'ForwardRequests', requests: batch } as const;
+    effects.push({ type: 'send', to: [state.leaderId], message });
+  }
+}
+
+// Answers.
+
+type Name = Pick<ClientRequest, 'client' | 'seq'>;
+
+/** The answers of one step, by contact. */
+export type Replies = Map<ReplicaId, AddressedReply[]>;
+
+/** A request has executed. If it is open, adds its answer to `replies`, for each of its contacts. */
+export function addReply(
+  { state }: LogCore,
+  name: Name,
+  outcome: RequestOutcome,
+  replies: Replies,
+): void {
+  const closed = closeRequest(state, name);
+  if (!closed) return;
+  const { client, seq } = name;
+  const { index, result } = outcome;
+  const reply = { type: 'done', seq, index, result, leader: state.leaderId } as const;
+  for (const contact of closed.contacts) {
+    const list = replies.get(contact);
+    if (list) list.push({ client, reply });
+    else replies.set(contact, [{ client, reply }]);
+  }
+}
+
+/** Forgets a request. Returns it if it was open. */
+function closeRequest({ open }: LogState, name: Name): OpenRequest | undefined {
+  const passed = open.passed.get(name);
+  if (passed) {
+    open.bytesPassed -= passed.bytes;
+    open.passed.delete(name);
+    return passed;
+  }
+  const queued = open.queued.get(name);
+  if (queued) open.queued.delete(name);
+  return queued;
+}
+
+/** Tells the clients, through their `contact`, that their requests are not ordered now, and whom to ask instead. */
+export function refuseRequests(
+  core: LogCore,
+  contact: ReplicaId,
+  requests: readonly ClientRequest[],
+  reason: Refusal,
+): void {
+  const count = requests.length;
+  if (count === 0) return;
+  core.effects.push({ type: 'note', note: { note: 'requestsRefused', reason, count } });
+  const replies = requests.map(({ client, seq }) => ({
+    client,
+    reply: { type: 'refused', seq, reason, leader: core.state.leaderId } as const,
+  }));
+  sendReplies(core, contact, replies);
+}
+
+/** Sends the answers of one step, in as few messages as possible to each contact. */
+export function answerAll(core: LogCore, replies: Replies): void {
+  for (const [contact, list] of replies) sendReplies(core, contact, list);
+}
+
+/** Answers this replica's own clients directly, and other clients through the replica that forwarded their requests. */
+function sendReplies(
+  { state, effects }: LogCore,
+  contact: ReplicaId,
+  replies: readonly AddressedReply[],
+): void {
+  if (contact === state.self) {
+    for (const { client, reply } of replies) effects.push({ type: 'reply', to: client, reply });
+    return;
+  }
+  const bytesOf = ({ reply }: AddressedReply): number => replyBytes(reply);
+  for (const batch of cutIntoBatches(replies, bytesOf, limits.requestsPerMessageMax)) {
+    effects.push({
+      type: 'send',
+      to: [contact],
+      message: { type: 'ForwardReplies', replies: batch },
+    });
+  }
+}

@@ -1,0 +1,194 @@
+/** What the layer keeps of one replica, and what it needs from the protocol. */
+import type {
+  ClientQuery,
+  ClientRequest,
+  ReadMode,
+  Refusal,
+} from '#protocols/shared/contract/client.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
+import type { Effect } from '#protocols/shared/contract/replica.ts';
+import { RequestPool } from '#protocols/shared/kit/requests/request-pool.ts';
+import type { LogNote } from './events.ts';
+import { type Configuration, emptyLog, type Log, type LogEntry } from './log.ts';
+import type { ForClients, LeaderRead, ReadContext } from './messages.ts';
+import type { LogRules } from './rules.ts';
+
+/** Replaces every entry up to `lastIncludedIndex`, which is applied. Never changed, only replaced by a newer one. */
+export interface Snapshot {
+  readonly lastIncludedIndex: number;
+  readonly lastIncludedTerm: number;
+  /** In force at `lastIncludedIndex` (R35). */
+  readonly configuration: Configuration;
+  /** The service with its client table, as JSON text: equal on all replicas that applied the same entries. */
+  readonly data: string;
+}
+
+/** A request that waits for its answer at this replica. */
+export interface OpenRequest extends Pick<ClientRequest, 'client' | 'seq'> {
+  readonly request: ClientRequest;
+  /** Its `requestBytes`. */
+  readonly bytes: number;
+  /** The replicas to which its client has sent it: this one, and at a leader those that forwarded it. Never empty. */
+  contacts: readonly ReplicaId[];
+}
+
+/** A leader, and the term in which it leads. */
+export interface LeaderOfTerm {
+  readonly leader: ReplicaId;
+  readonly term: number;
+}
+
+/** The requests that wait for their answers at this replica. Each is in one of the two pools. */
+export interface OpenRequests {
+  /** Waiting for a leader, or for their turn. */
+  queued: RequestPool<OpenRequest>;
+  /** Forwarded to the leader of `LogState.handedTo`, or ordered if this replica is that leader. */
+  passed: RequestPool<OpenRequest>;
+  /** The size of the requests in `passed`; at most `limits.requestBytesPassedMax`. */
+  bytesPassed: number;
+}
+
+/** A read index that a leader gives once it is sure that it led when it was asked (R36). */
+export interface OwedReadIndex {
+  readonly to: ReplicaId;
+  readonly context: ReadContext;
+  readonly read: LeaderRead;
+  /** The commitIndex to give; `null` until an entry of the leader's own term is committed. */
+  index: number | null;
+  /** The latest round when `index` was set: a later one must be confirmed. */
+  after: number;
+}
+
+/** A query that this replica received and will answer from its own state (R38). */
+export interface WaitingQuery {
+  readonly query: ClientQuery;
+  /** How the leader made sure of `index`; until then, the mode that the client asked for. */
+  served: ReadMode;
+  /** It has no read index yet, and needs one. */
+  needsIndex: boolean;
+  /** The number of its question to the leader of `LogState.handedTo`; `null` if it has none. */
+  asked: number | null;
+  /** The query is answered once this index is applied. */
+  index: number;
+}
+
+/** The role of a replica that orders requests. A protocol adds its own fields. */
+export interface Leading {
+  readonly name: 'leader';
+  /** How many rounds of heartbeats have begun in this term. Never falls. */
+  round: number;
+  /** Read indices owed, oldest first; at most `limits.readIndicesOwedMax`. */
+  readonly owed: OwedReadIndex[];
+  /** The latest round begun for reads; 0 before the first. `readRound <= round`. */
+  readRound: number;
+}
+
+export interface LogState {
+  readonly self: ReplicaId;
+  /** The layer knows two names: `leader`, which is a {@link Leading}, and `stopped`. */
+  role: { readonly name: string };
+  /** Durable. The latest term, view, ballot or epoch; never decreases. */
+  currentTerm: number;
+  /** Durable. Holds every entry above `lastApplied`; no entry has a term above `currentTerm`. */
+  readonly log: Log;
+  /** Durable. The newest snapshot, own or received; `log.baseIndex <= snapshot.lastIncludedIndex <= lastApplied`. */
+  snapshot: Snapshot | null;
+
+  /** Highest index known to be committed; never decreases in one run. After a restart it begins at the snapshot. */
+  commitIndex: number;
+  /** Highest index executed; `lastApplied <= commitIndex`. */
+  lastApplied: number;
+  /** The leader of `currentTerm`, once heard. Reset with the term, or outdated hints could send a client in circles. */
+  leaderId: ReplicaId | null;
+
+  /** How often the replica was started, this time included. */
+  incarnation: number;
+  /** `leaderId` and `currentTerm` when the waiting requests and queries were last handed to a leader. */
+  handedTo: LeaderOfTerm | null;
+  readonly open: OpenRequests;
+  /** Waiting queries by client and number, oldest first; at most `limits.queriesWaitingMax`. */
+  readonly queries: Map<string, WaitingQuery>;
+  /** How many read indices it has asked for since its start. */
+  readIndicesAsked: number;
+  /**
+   * The old index of each request that was removed from the log, by client and number, oldest first; at most
+   * `limits.removedRequestsMax`. Only for notes, which explain why a lost write comes back.
+   */
+  readonly removed: Map<string, number>;
+}
+
+/** What the layer asks of a protocol, only while the replica leads. */
+export interface LeaderHooks<C = LogCore, L = Leading> {
+  /** Why the leader orders nothing for the moment. Absent, or `null`: it does. */
+  reasonToWait?(leader: L): Refusal | null;
+  /** Those of `requests` that need an entry. The others are in the log already. Absent: all. */
+  admit?(core: C, leader: L, requests: readonly ClientRequest[]): readonly ClientRequest[];
+  /** Adds `entries` at the end of the log, and replicates them. */
+  order(core: C, leader: L, entries: readonly LogEntry[]): void;
+  /** Whether `commitIndex` covers all that earlier leaders committed. */
+  mayGiveReadIndex(core: C, leader: L): boolean;
+  /** Increments `leader.round`, and asks all followers to confirm it. */
+  beginRound(core: C, leader: L): void;
+  /** The latest round that a quorum has answered, the leader included. */
+  roundConfirmed(core: C, leader: L): number;
+  /** Whether no other replica can lead now. Absent: the protocol has no leases. */
+  holdsLease?(core: C, leader: L, confirmed: number): boolean;
+}
+
+/** What the handlers of one replica share. A protocol narrows each field. */
+export interface LogCore {
+  readonly state: LogState;
+  readonly context: ReplicaContext;
+  readonly rules: LogRules;
+  readonly leaderHooks: LeaderHooks;
+  /** Effects of the event being handled, in order. */
+  effects: { push(effect: Effect<ForClients, LogNote>): unknown };
+}
+
+/**
+ * Spread this and `initialLeading` last. If an object literal begins with a spread, V8 gives each such object its own
+ * shape, and all handlers become slower by a third or more.
+ */
+export function initialLogState({ self, voters }: ReplicaContext): Omit<LogState, 'role'> {
+  return {
+    self,
+    currentTerm: 0,
+    log: emptyLog({ voters, votersOld: [], learners: [] }),
+    snapshot: null,
+    commitIndex: 0,
+    lastApplied: 0,
+    leaderId: null,
+    incarnation: 0,
+    handedTo: null,
+    open: { queued: new RequestPool(), passed: new RequestPool(), bytesPassed: 0 },
+    queries: new Map(),
+    readIndicesAsked: 0,
+    removed: new Map(),
+  };
+}
+
+export function initialLeading(): Leading {
+  return { name: 'leader', round: 0, owed: [], readRound: 0 };
+}
+
+export function leadingOf({ role }: LogState): Leading | null {
+  return role.name === 'leader' ? (role as Leading) : null;
+}
+
+/** Sets `timer`, or sets it again. The host draws the delay. */
+export function armTimer(
+  { effects }: LogCore,
+  timer: string,
+  ticksMin: number,
+  ticksMax = ticksMin,
+): void {
+  effects.push({ type: 'setTimer', timer, ticksMin, ticksMax });
+}
+
+/**
+ * How long the news of a commit may wait for the next append. A client that has just been answered often sends its next
+ * command within this time, and then the news needs no message of its own. Otherwise followers learn of the commit
+ * later.
+ */
+export const commitNewsTicks = 2;

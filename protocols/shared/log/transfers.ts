@@ -1,0 +1,132 @@
+/**
+ * State transfer, the sender's part: a replica serves its history to others that ask for it, within their quotas. A
+ * transfer that was begun can be finished while people write: the asker gets all pieces of one snapshot, even if there
+ * is a newer one, and the log keeps the entries that follow it.
+ */
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { periodOf } from '#protocols/shared/kit/answers.ts';
+import { type Piece, pieceOf } from './pieces.ts';
+import { type Given, mayGiveEntries, mayGivePiece, nothingGiven, type LogSpan } from './quota.ts';
+import { armTimer, type LogCore, type LogState, type Snapshot } from './state.ts';
+
+/** The part that a replica needs next. */
+export interface Wanted {
+  /** It has everything up to this position. */
+  readonly after: number;
+  /** The position of the snapshot that has arrived in part, or 0; and how many of its characters have. */
+  readonly snapshot: number;
+  readonly offset: number;
+}
+
+/** A snapshot, and the last position that it replaces. */
+export interface PlacedSnapshot {
+  readonly position: number;
+  readonly snapshot: Snapshot;
+}
+
+interface Transfer {
+  /** The asker still needs the entries after this position. */
+  readonly position: number;
+  /** The snapshot at `position`, while the asker fetches it. */
+  readonly snapshot: Snapshot | null;
+  /** Periods that have ended since its last question. */
+  idlePeriods: number;
+}
+
+/** One for each replica that has asked since this one started. */
+interface Receiver {
+  readonly given: Given;
+  /** `null` once the receiver has stopped asking. The timer runs as long as any receiver has a transfer. */
+  transfer: Transfer | null;
+}
+
+export type Receivers = Map<ReplicaId, Receiver>;
+
+/** A replica that serves state transfers. */
+export interface TransferSource extends LogCore {
+  readonly state: LogState & { readonly receivers: Receivers };
+}
+
+/** The timer that ends a period of the quota. Saved runs know it by this name. */
+export const transfersTimer = 'loans';
+
+/** An asker repeats its question in each period. After this many without one, it has finished or is gone. */
+export const idlePeriodsMax = 4;
+
+/** Whether `asker` may get these entries. If so, they count as given. */
+export function mayServeEntries(source: TransferSource, asker: ReplicaId, span: LogSpan): boolean {
+  const transfer = { position: span.after, snapshot: null, idlePeriods: 0 };
+  const { given } = recordQuestion(source, asker, transfer);
+  return mayGiveEntries(given, span);
+}
+
+/** The piece for an asker that needs entries which are gone; `null` if it has used up its quota. */
+export function servePiece(
+  source: TransferSource,
+  asker: ReplicaId,
+  wanted: Wanted,
+  newest: PlacedSnapshot,
+): (PlacedSnapshot & { readonly piece: Piece }) | null {
+  const { position, snapshot } = snapshotBegun(source, asker, wanted) ?? newest;
+  const { given } = recordQuestion(source, asker, { position, snapshot, idlePeriods: 0 });
+  const offset = wanted.snapshot === position ? wanted.offset : 0;
+  const piece = pieceOf(snapshot.data, offset, limits.pieceCharactersMax);
+  return mayGivePiece(given, position, piece) ? { position, snapshot, piece } : null;
+}
+
+/**
+ * The snapshot that `asker` has begun to fetch, if it still needs it. The choice does not depend on the snapshot that a
+ * question names: repeated questions would begin anew in turn.
+ */
+function snapshotBegun(
+  source: TransferSource,
+  asker: ReplicaId,
+  wanted: Wanted,
+): PlacedSnapshot | null {
+  const transfer = source.state.receivers.get(asker)?.transfer;
+  if (!transfer?.snapshot || transfer.position <= wanted.after) return null;
+  return { position: transfer.position, snapshot: transfer.snapshot };
+}
+
+/** `asker` has asked again, so its transfer goes on from the given position. */
+function recordQuestion(source: TransferSource, asker: ReplicaId, transfer: Transfer): Receiver {
+  const { receivers } = source.state;
+  if (!hasTransfers(receivers)) beginQuotaPeriod(source);
+  const receiver = receivers.get(asker) ?? { given: nothingGiven(), transfer };
+  receiver.transfer = transfer;
+  receivers.set(asker, receiver);
+  return receiver;
+}
+
+function beginQuotaPeriod(source: TransferSource): void {
+  armTimer(source, transfersTimer, periodOf(source.context.timing));
+}
+
+function hasTransfers(receivers: Receivers): boolean {
+  return [...receivers.values()].some(({ transfer }) => transfer !== null);
+}
+
+/**
+ * Renews all quotas, and forgets idle transfers. Call it when `transfersTimer` ends, and after a sleep, which cancels
+ * all timers (K13).
+ */
+export function endQuotaPeriod(source: TransferSource): void {
+  const { receivers } = source.state;
+  for (const receiver of receivers.values()) {
+    receiver.given.repeatedBytes = 0;
+    if (!receiver.transfer) continue;
+    receiver.transfer.idlePeriods++;
+    if (receiver.transfer.idlePeriods > idlePeriodsMax) receiver.transfer = null;
+  }
+  if (hasTransfers(receivers)) beginQuotaPeriod(source);
+}
+
+/**
+ * The last position to forget at a snapshot of the position `executed`: `base`, unless a transfer needs earlier entries.
+ * K11: an asker that falls too far behind needs another snapshot.
+ */
+export function baseDuringTransfers(receivers: Receivers, base: number, executed: number): number {
+  const needed = [...receivers.values()].map(({ transfer }) => transfer?.position ?? base);
+  return Math.max(Math.min(base, ...needed), executed - limits.entriesForFollowersMax);
+}

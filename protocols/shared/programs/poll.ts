@@ -1,0 +1,44 @@
+/** Reads keys again and again, for a device without a replica (WT1). Unlike a watch, it misses what happens in between. */
+import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import type { Program, ProgramEffect, ProgramEvent } from './program.ts';
+
+export interface Polled {
+  readonly key: string;
+  readonly value: string | null;
+}
+
+type Effects = readonly ProgramEffect<Polled>[];
+
+/** Its input is the list of keys from now on. Each key has at most one read in flight. */
+export class PollProgram implements Program<readonly string[], Polled> {
+  readonly #everyTicks: Ticks;
+  #keys: readonly string[] = [];
+  /** The key of each read in flight, by its id. */
+  readonly #inFlight = new Map<number, string>();
+  #sent = 0;
+
+  constructor(everyTicks: Ticks) {
+    this.#everyTicks = everyTicks;
+  }
+
+  step(event: ProgramEvent<readonly string[]>): Effects {
+    if (event.type === 'input') this.#keys = event.input;
+    if (event.type === 'epoch') this.#inFlight.clear();
+    if (event.type !== 'answer') return this.#read();
+    const key = this.#inFlight.get(event.id);
+    this.#inFlight.delete(event.id);
+    if (key === undefined || !event.result.ok) return [];
+    return [{ type: 'output', output: { key, value: event.result.value } }];
+  }
+
+  #read(): Effects {
+    if (this.#keys.length === 0) return [{ type: 'clearTimer', timer: 'poll' }];
+    const asked = new Set(this.#inFlight.values());
+    const effects: ProgramEffect<Polled>[] = [];
+    for (const key of this.#keys.filter((one) => !asked.has(one))) {
+      this.#inFlight.set(++this.#sent, key);
+      effects.push({ type: 'send', id: this.#sent, command: { op: 'get', key } });
+    }
+    return [...effects, { type: 'setTimer', timer: 'poll', ticks: this.#everyTicks }];
+  }
+}

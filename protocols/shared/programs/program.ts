@@ -1,0 +1,56 @@
+/**
+ * A program of a client, such as a lock or a transfer. Like a core, it is pure: events go in, and effects come out. It
+ * uses the store only through `get` and `cas`, so it runs under every protocol with a log.
+ */
+import type { Result } from '#protocols/shared/contract/client.ts';
+import type { StoreCommand } from '#protocols/shared/contract/commands.ts';
+import type { Ticks } from '#protocols/shared/contract/replica.ts';
+
+/** A `get` goes through the log. */
+export type ProgramCommand = Extract<StoreCommand, { readonly op: 'get' | 'cas' }>;
+
+/** What a program may know of its device at one step. */
+export interface Moment {
+  /**
+   * The device's clock, from 0 at the program's start. It follows the rate that a person has set, never goes back, runs
+   * on during a pause, and stands still during a freeze (CK2, CK5).
+   */
+  readonly now: Ticks;
+  /** The time of day in ms, with the offset that a person has set (CK1). It may jump, so no timer should depend on it. */
+  readonly timeOfDay: number;
+  /** Uniform in [0, 1), and new at each step. */
+  readonly random: number;
+}
+
+/** `Input`: what its person, or another part of its device, tells it. */
+export type ProgramEvent<Input> =
+  /** The first event. A program has no disk: after a reload, a new one starts. */
+  | { readonly type: 'start' }
+  | { readonly type: 'input'; readonly input: Input }
+  /** At most one for each `send`. The client repeats a command until it is answered, which may be never. */
+  | { readonly type: 'answer'; readonly id: number; readonly result: Result }
+  | { readonly type: 'timer'; readonly timer: string }
+  /**
+   * The device's own cluster has a new epoch. Its unanswered commands get no answer, and may or may not have executed.
+   * `isEmpty`: the epoch did not carry the data, or the device has missed the epoch before it.
+   */
+  | { readonly type: 'epoch'; readonly isEmpty: boolean };
+
+/** `Output`: what it tells its screen, or something outside the cluster. */
+export type ProgramEffect<Output> =
+  /** The program chooses `id`. `store` names another cluster than the device's own; the driver must know the way. */
+  | {
+      readonly type: 'send';
+      readonly id: number;
+      readonly command: ProgramCommand;
+      readonly store?: string;
+    }
+  /** It expires after `ticks` of {@link Moment.now}, and replaces a running timer of this name. */
+  | { readonly type: 'setTimer'; readonly timer: string; readonly ticks: Ticks }
+  | { readonly type: 'clearTimer'; readonly timer: string }
+  | { readonly type: 'output'; readonly output: Output };
+
+export interface Program<Input, Output> {
+  /** Must be deterministic, and accept every event in every state. The effects are performed in order. */
+  step(event: ProgramEvent<Input>, moment: Moment): readonly ProgramEffect<Output>[];
+}

@@ -1,0 +1,134 @@
+/** Watches: the changes of some keys, in the order of the log, as the device's own replica commits them (WT1 to WT5). */
+import type { StoreChange, Service } from '#protocols/shared/contract/service.ts';
+
+export type WatchEvent =
+  /** The entry at `index` changed `key`. `null`: it deleted the key. */
+  | {
+      readonly type: 'change';
+      readonly index: number;
+      readonly key: string;
+      readonly value: string | null;
+    }
+  /** Entries were skipped. These are all watched keys after the entry at `index` (WT4). A watch begins with one. */
+  | {
+      readonly type: 'gap';
+      readonly index: number;
+      readonly values: readonly (readonly [key: string, value: string])[];
+    };
+
+/** What a replica tells after a step. With these `events`, nothing is missing up to `index`. */
+export interface WatchNews {
+  readonly events: readonly WatchEvent[];
+  readonly index: number;
+}
+
+/** The part of an effect of a replica that says how far it has executed. */
+type Progress = { readonly type: string; readonly index?: number };
+
+type Values = Map<string, string>;
+
+function write(values: Values, key: string, value: string | null): void {
+  if (value === null) values.delete(key);
+  else values.set(key, value);
+}
+
+/**
+ * The replica's side of watches, for one life of the replica. The effect `apply` does not say whether the store changed:
+ * a repeated request has the result of its first execution. And the store does not say whether a change is committed:
+ * PBFT executes tentatively. So this holds each change of the store back until an effect confirms its index (WT2).
+ */
+export class ChangeFeed {
+  readonly #service: Service;
+  readonly #prefixes: readonly string[];
+  readonly #tell: (news: WatchNews) => void;
+  /** Oldest first. A `load` has the watched keys as the service has loaded them. */
+  #held: (WatchEvent | { readonly type: 'load'; readonly values: Values })[];
+
+  /**
+   * Replaces an earlier feed of `service`. It must be made between two steps.
+   *
+   * @param committed the index of the replica's last `apply` or `restore`; 0 before the first
+   */
+  constructor(
+    service: Service,
+    { prefixes, committed }: { readonly prefixes: readonly string[]; readonly committed: number },
+    tell: (news: WatchNews) => void,
+  ) {
+    this.#service = service;
+    this.#prefixes = prefixes;
+    this.#tell = tell;
+    const index = Math.max(committed, service.executedAt);
+    this.#held = [{ type: 'gap', index, values: [...this.#values()] }];
+    service.onChange = (change) => this.#hold(change);
+    if (index === committed) tell({ events: this.#release(index), index });
+  }
+
+  /** To be called with the effects of each step. */
+  afterStep(effects: readonly Progress[]): void {
+    const index = effects.findLast(({ type }) => type === 'apply' || type === 'restore')?.index;
+    if (index === undefined) return;
+    const events = effects.flatMap(({ type, index: reached = 0 }) => {
+      if (type === 'restore') return [this.#restored(reached)];
+      return type === 'apply' ? this.#release(reached) : [];
+    });
+    // The first gap may still wait for the commit of a tentative batch.
+    if (this.#held[0]?.type !== 'gap') this.#tell({ events, index });
+  }
+
+  #hold(change: StoreChange): void {
+    if (change.type === 'load') this.#held.push({ type: 'load', values: this.#values() });
+    else if (this.#isWatched(change.key)) this.#held.push(change);
+  }
+
+  #release(index: number): WatchEvent[] {
+    const end = this.#held.findIndex((one) => one.type === 'load' || one.index > index);
+    return this.#held.splice(0, end < 0 ? this.#held.length : end) as WatchEvent[];
+  }
+
+  /** What came before the load was never committed. After a rollback, committed entries execute again after it. */
+  #restored(index: number): WatchEvent {
+    const place = this.#held.findIndex(({ type }) => type === 'load');
+    const load = this.#held.splice(0, place + 1).at(-1);
+    const values = load?.type === 'load' ? load.values : this.#values();
+    for (const event of this.#release(index)) {
+      if (event.type === 'change') write(values, event.key, event.value);
+    }
+    return { type: 'gap', index, values: [...values] };
+  }
+
+  #isWatched(key: string): boolean {
+    return this.#prefixes.some((prefix) => key.startsWith(prefix));
+  }
+
+  #values(): Values {
+    return new Map(this.#service.store.snapshot().filter(([key]) => this.#isWatched(key)));
+  }
+}
+
+/**
+ * The client's side of a watch. It outlives its replica, which executes old entries again after a crash, and so it
+ * delivers each index at most once (WT3). It is as old as that replica, and cannot tell silence from no change (WT5).
+ */
+export class KeyWatch {
+  /** {@link values} are those after the entry at this index; -1 before the first news. */
+  index = -1;
+  readonly values: Values = new Map();
+
+  /** Returns the events of `news` that are new. */
+  addNews({ events, index }: WatchNews): readonly WatchEvent[] {
+    // News for an earlier watch may still be on its way.
+    if (this.index < 0 && events[0]?.type !== 'gap') return [];
+    const fresh: WatchEvent[] = [];
+    for (const event of events) {
+      // One entry may change several keys. A rollback restores an index that was told before.
+      const known = event.type === 'gap' ? (fresh.at(-1)?.index ?? this.index) : this.index;
+      if (event.index <= known) continue;
+      fresh.push(event);
+      if (event.type === 'gap') this.values.clear();
+      const writes = event.type === 'gap' ? event.values : [[event.key, event.value] as const];
+      for (const [key, value] of writes) write(this.values, key, value);
+    }
+    this.index = Math.max(this.index, index);
+    return fresh;
+  }
+}

@@ -1,0 +1,208 @@
+/** Checkpoints (§4.3) are taken every K slots. With a quorum they are stable, and replace everything before them. */
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Relevance } from '#protocols/shared/contract/protocol.ts';
+import { bytesOfText, listBytesMax } from '#protocols/shared/kit/requests/batches.ts';
+import { toBeSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
+import { checkpointWrite, stableWrites } from './durable.ts';
+import { historyOf, snapshotOf } from './execution.ts';
+import type { Checkpoint, SlotMessage } from './messages.ts';
+import { isNear } from './rules.ts';
+import { quorumOf, weakQuorumOf } from './setting.ts';
+import {
+  type CheckpointProof,
+  type SlotsCore,
+  type SlotState,
+  type Snapshot,
+  stopSigning,
+  stretchFrom,
+} from './state.ts';
+
+/** After every K-th slot, takes a checkpoint and sends its digest to all (§4.3; P11). */
+export function checkpointIfDue(core: SlotsCore): void {
+  const { state, context, rules, effects } = core;
+  const n = state.executed;
+  if (!rules.isCheckpointDue(n, state.setting)) return;
+  const at = { index: state.index, history: historyOf(state) };
+  const snapshot = snapshotOf(n, at, context.service, rules);
+  state.snapshots.set(n, snapshot);
+  const body: Checkpoint = { kind: 'CHECKPOINT', n, digest: snapshot.digest };
+  effects.push({ type: 'persist', writes: [checkpointWrite(body)] });
+  sendCheckpoint(core, body);
+  if (state.proven && state.proven.n <= n) learnProof(core, state.proven);
+  else tryProveCheckpoint(core, n);
+}
+
+/** Sends its own CHECKPOINT to all, itself included: it counts once it comes back signed (§4.3; K4). */
+export function sendCheckpoint({ state, effects }: SlotsCore, body: Checkpoint): void {
+  const statement = toBeSigned(state.self, body);
+  effects.push({
+    type: 'send',
+    to: state.setting.voters,
+    message: { type: 'CHECKPOINT', statement },
+  });
+}
+
+/** Keeps a CHECKPOINT until 2f + 1 of them agree, which proves it (PBFT §4.3; P11). */
+export function onCheckpoint(core: SlotsCore, checkpoint: Signed<Checkpoint>): void {
+  const { state } = core;
+  const { signer } = checkpoint;
+  const { n } = checkpoint.body;
+  if (!state.setting.voters.includes(signer)) return;
+  noteReached(state, signer, n);
+  keepCheckpoint(state, checkpoint);
+  tryProveCheckpoint(core, n);
+}
+
+/** Notes that `id` claims checkpoint `n`. A replica that claims a later one than it has only loses help from others. */
+export function noteReached(state: SlotState, id: ReplicaId, n: number): void {
+  state.reached.set(id, Math.max(n, state.reached.get(id) ?? 0));
+  forgetPast(state);
+}
+
+/** K11: keeps for each signer all checkpoints that are near (the first for each number), and the highest one beyond. */
+export function keepCheckpoint(state: SlotState, checkpoint: Signed<Checkpoint>): void {
+  const { checkpoints, stable, setting } = state;
+  const { n } = checkpoint.body;
+  const held = checkpoints.get(checkpoint.signer) ?? new Map<number, Signed<Checkpoint>>();
+  checkpoints.set(checkpoint.signer, held);
+  if (n <= stable.n) return;
+  if (n % setting.checkpointEvery !== 0) return;
+  if (held.has(n)) return;
+  if (!isNear(n, state)) {
+    const beyond = [...held.keys()].filter((other) => !isNear(other, state));
+    if (beyond.some((other) => other > n)) return;
+    for (const other of beyond) held.delete(other);
+  }
+  held.set(n, checkpoint);
+}
+
+/** Checks whether a quorum signed the same checkpoint for slot `n`. */
+function tryProveCheckpoint(core: SlotsCore, n: number): void {
+  const { state, rules } = core;
+  const byDigest = new Map<string, Signed<Checkpoint>[]>();
+  for (const voter of state.setting.voters) {
+    const checkpoint = state.checkpoints.get(voter)?.get(n);
+    if (!checkpoint) continue;
+    const { digest } = checkpoint.body;
+    const same = byDigest.get(digest) ?? [];
+    byDigest.set(digest, same);
+    same.push(checkpoint);
+  }
+  for (const same of byDigest.values()) {
+    const proof = rules.stableProof(same, state.setting);
+    if (proof) return learnProof(core, proof);
+  }
+}
+
+/**
+ * Makes a proven checkpoint stable if this replica has executed its slot (§4.3; P11). Otherwise the replica is behind,
+ * and keeps the proof for a state transfer (P12).
+ */
+export function learnProof(core: SlotsCore, proof: CheckpointProof): void {
+  const { state } = core;
+  if (proof.n <= state.stable.n) return;
+  if (proof.n > state.executed) {
+    if (proof.n > (state.proven?.n ?? 0)) state.proven = proof;
+    return;
+  }
+  const own = state.snapshots.get(proof.n);
+  if (own?.digest === proof.digest) return makeStable(core, proof, own);
+  stopSigning(core, `a quorum has another state after slot ${proof.n}`);
+}
+
+/**
+ * P11, §4.3: the proven checkpoint becomes h. The replica deletes the slots up to it, and all older checkpoints.
+ */
+export function makeStable(core: SlotsCore, proof: CheckpointProof, snapshot: Snapshot): void {
+  const { state, ordering, effects } = core;
+  const { n } = proof;
+  keepPast(core, proof, snapshot);
+  state.stable = proof;
+  state.stableSnapshot = snapshot;
+  ordering.forget(n);
+  for (const key of state.snapshots.keys()) if (key <= n) state.snapshots.delete(key);
+  for (const held of state.checkpoints.values()) {
+    for (const key of held.keys()) if (key <= n) held.delete(key);
+  }
+  if (state.proven && state.proven.n <= n) state.proven = null;
+  forgetPast(state);
+  effects.push({ type: 'persist', writes: stableWrites(proof, snapshot, ordering.slotPrefixes) });
+  effects.push({ type: 'note', note: { note: 'checkpointStable', n } });
+}
+
+/** What a replica whose stable checkpoint is `theirs` lacks: the proof of a later one, and this replica's own. */
+export function checkpointsAbove(
+  { self, stable, checkpoints }: SlotState,
+  theirs: number,
+): SlotMessage[] {
+  const messages: SlotMessage[] = [];
+  if (theirs < stable.n) messages.push({ type: 'STABLE', checkpoints: stable.checkpoints });
+  for (const statement of checkpoints.get(self)?.values() ?? []) {
+    if (statement.body.n > theirs) messages.push({ type: 'CHECKPOINT', statement });
+  }
+  return messages;
+}
+
+/** Whether this replica waits for checkpoints of the others, or for their state. */
+export function awaitsCheckpoint(state: SlotState): boolean {
+  return state.proven !== null || state.snapshots.size > 0 || hasFallenBehind(state);
+}
+
+/** P12: f + 1 others, so at least one honest one, have executed slots beyond this replica's window. */
+function hasFallenBehind({ checkpoints, stable, setting }: SlotState): boolean {
+  let beyond = 0;
+  for (const held of checkpoints.values()) {
+    if ([...held.keys()].some((n) => n > stable.n + setting.window)) beyond++;
+  }
+  return beyond >= weakQuorumOf(setting);
+}
+
+/**
+ * Whether a CHECKPOINT is worth verifying. It is, until a quorum is there; its own counts once slot `n` is executed
+ * (P11). Checkpoints far ahead always are (P12).
+ */
+export function relevanceOfCheckpoint(
+  state: SlotState,
+  { body, signer }: Signed<Checkpoint>,
+): Relevance {
+  const { setting, stable, executed, checkpoints, self } = state;
+  const { n, digest } = body;
+  if (!setting.voters.includes(signer)) return 'needed';
+  if (n <= stable.n) return 'settled';
+  if (!isNear(n, state)) return 'needed';
+  let held = executed >= n ? 1 : 0;
+  for (const [id, own] of checkpoints) {
+    if (id !== self && own.get(n)?.body.digest === digest) held++;
+  }
+  return { countsFor: `CHECKPOINT ${n} ${digest}`, wanted: quorumOf(setting) - held };
+}
+
+// A replica keeps old states and the decisions after them for others that are behind (P12). Catching up takes time, and
+// the others go on meanwhile. So a state and the decisions after it are kept until twice the size of a state has been
+// decided since. A replica that fetches faster than people write can then catch up.
+
+// There are at most two such stretches: the state of the first stays available until the second is full too.
+
+/** Keeps the decisions up to `proof`, just before it becomes the stable checkpoint and its slots are deleted. */
+function keepPast(core: SlotsCore, proof: CheckpointProof, snapshot: Snapshot): void {
+  const { state, ordering } = core;
+  const [first, last = first] = state.past;
+  for (let n = state.stable.n + 1; n <= proof.n; n++) {
+    const decided = ordering.decided(n);
+    if (!decided) continue;
+    last.decided.set(n, decided);
+    last.bytes += ordering.bytesOf(decided);
+  }
+  last.stable.set(proof.n, proof);
+  const bytesMax = Math.max(listBytesMax, bytesOfText(snapshot.pieces));
+  if (last.bytes < bytesMax) return;
+  state.past = [last, stretchFrom(proof, snapshot)];
+}
+
+/** Deletes old states and decisions once every other replica has reached the stable checkpoint. */
+function forgetPast(state: SlotState): void {
+  const { self, setting, past, reached, stable, stableSnapshot } = state;
+  if (past[0].start === stable) return;
+  const isBehind = (id: ReplicaId): boolean => id !== self && (reached.get(id) ?? 0) < stable.n;
+  if (!setting.voters.some(isBehind)) state.past = [stretchFrom(stable, stableSnapshot)];
+}

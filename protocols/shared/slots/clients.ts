@@ -1,0 +1,77 @@
+/** Signed requests of clients: a replica keeps them until they execute, and answers them (P1 to P3). */
+import type { ClientMessage, SignedRequest } from '#protocols/shared/contract/client.ts';
+import type { RequestOutcome } from '#protocols/shared/contract/sessions.ts';
+import { committedOutcome, type SlotsCore } from './state.ts';
+import { hasClientSignature } from '#protocols/shared/kit/requests/signed-requests.ts';
+
+/** Handles the requests among the messages of this replica's own clients. Returns those that wait. */
+export function takeRequests(core: SlotsCore, messages: readonly ClientMessage[]): SignedRequest[] {
+  const requests = messages.filter(hasClientSignature);
+  if (core.state.stopped === null) return enqueue(core, requests);
+  refuse(core, requests, 'stopped-voting');
+  return [];
+}
+
+/**
+ * Waits for the requests that another replica has forwarded, and does not forward them again (PBFT §4.1; P3). It sends
+ * no answer for old ones, since their clients did not ask (K11).
+ */
+export function onForwarded(core: SlotsCore, requests: readonly SignedRequest[]): void {
+  for (const request of requests) {
+    if (committedOutcome(core, request) === null) waitFor(core, request);
+  }
+}
+
+/** P2, P3: answers executed requests again and keeps the rest waiting. Returns those that wait. */
+function enqueue(core: SlotsCore, requests: readonly SignedRequest[]): SignedRequest[] {
+  const { context } = core;
+  const fresh: SignedRequest[] = [];
+  const tooMany: SignedRequest[] = [];
+  for (const request of requests) {
+    const outcome = context.service.outcomeOf(request);
+    if (outcome !== null) answer(core, request, outcome);
+    if (committedOutcome(core, request) !== null) continue;
+    const isKept = waitFor(core, request);
+    if (isKept) fresh.push(request);
+    else tooMany.push(request);
+  }
+  refuse(core, tooMany, 'overloaded');
+  return fresh;
+}
+
+/** Keeps a request until it executes. `false` if its member's share is full. */
+function waitFor(core: SlotsCore, request: SignedRequest): boolean {
+  const { requests } = core.state;
+  if (requests.has(request)) return true;
+  if (!requests.hasRoomFor(request)) return false;
+  requests.add(request);
+  core.ordering.onWaiting?.(request);
+  return true;
+}
+
+/** §4.2: every replica answers the client directly. */
+export function answer(core: SlotsCore, request: SignedRequest, outcome: RequestOutcome): void {
+  const { ordering, effects } = core;
+  const { client, seq } = request;
+  const { index, result } = outcome;
+  const leader = ordering.leader();
+  const view = ordering.tentativeIn?.(outcome) ?? null;
+  const tentative = view === null ? {} : { tentative: view };
+  const reply = { type: 'done', seq, index, result, leader, ...tentative } as const;
+  effects.push({ type: 'reply', to: client, reply });
+}
+
+function refuse(
+  core: SlotsCore,
+  requests: readonly SignedRequest[],
+  reason: 'overloaded' | 'stopped-voting',
+): void {
+  const { ordering, effects } = core;
+  const count = requests.length;
+  if (count === 0) return;
+  effects.push({ type: 'note', note: { note: 'requestsRefused', reason, count } });
+  const leader = ordering.leader();
+  for (const { client, seq } of requests) {
+    effects.push({ type: 'reply', to: client, reply: { type: 'refused', seq, reason, leader } });
+  }
+}

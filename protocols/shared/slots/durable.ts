@@ -1,0 +1,98 @@
+/**
+ * The layer's records. `stable` holds the last stable checkpoint with its proof, `stable/<16 digits>` its state in
+ * pieces, and `checkpoint/<16 digits>` the replica's own later checkpoints. `stopped` says why it stopped signing.
+ */
+import * as v from 'valibot';
+import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { DurableState, Json, Write } from '#protocols/shared/contract/replica.ts';
+import { readAs, readAt } from '#protocols/shared/kit/damage.ts';
+import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
+import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
+import { signedSchema } from '#protocols/shared/kit/signatures/signed.ts';
+import { type Checkpoint, checkpointSchema } from './messages.ts';
+import type { CheckpointProof, Snapshot } from './state.ts';
+
+const zeros = '0'.repeat(16);
+const stablePrefix = 'stable/';
+const checkpointPrefix = 'checkpoint/';
+
+/** Always 16 digits, so that keys sort by sequence number. */
+export function digits(n: number): string {
+  const text = String(n);
+  return zeros.slice(text.length) + text;
+}
+
+export const putWrite = (key: string, value: unknown): Write => ({
+  type: 'put',
+  key,
+  value: value as Json,
+});
+
+export function batchWrite(n: number, digest: string, batch: Batch): Write {
+  return putWrite(`batch/${digits(n)}/${digest}`, batch);
+}
+
+/** Deletes the batch of slot `n` with this digest. */
+export function noBatchWrite(n: number, digest: string): Write {
+  const key = `batch/${digits(n)}/${digest}`;
+  return { type: 'deleteRange', from: key, to: `${key}~` };
+}
+
+export function checkpointWrite(checkpoint: Checkpoint): Write {
+  return putWrite(checkpointPrefix + digits(checkpoint.n), checkpoint);
+}
+
+/** A replica whose fault assumption was broken stays stopped after a restart. */
+export function stoppedWrite(reason: string): Write {
+  return putWrite('stopped', reason);
+}
+
+/** Replaces the previous snapshot and all slots up to `n`. Must be one `persist`, so that a crash loses neither. */
+export function stableWrites(
+  { n, digest, checkpoints }: CheckpointProof,
+  held: Snapshot,
+  slotPrefixes: readonly string[],
+): Write[] {
+  return [
+    { type: 'deleteRange', from: stablePrefix, to: `${stablePrefix}~` },
+    putWrite('stable', { n, digest, checkpoints, pieces: held.pieces.length }),
+    ...held.pieces.map((piece, i) => putWrite(stablePrefix + digits(i), piece)),
+    ...[...slotPrefixes, checkpointPrefix].map((prefix): Write => ({
+      type: 'deleteRange',
+      from: prefix,
+      to: prefix + digits(n + 1),
+    })),
+  ];
+}
+
+const stableSchema = v.strictObject({
+  n: integerSchema,
+  digest: digestSchema,
+  checkpoints: v.array(signedSchema(checkpointSchema)),
+  pieces: v.pipe(integerSchema, v.maxValue(limits.statePiecesMax)),
+});
+
+export interface Stored {
+  readonly stable: CheckpointProof | null;
+  /** Of the state at `stable`. */
+  readonly pieces: readonly string[];
+  readonly checkpoints: readonly Checkpoint[];
+  /** Why it stopped before it crashed, or `null`. */
+  readonly stopped: string | null;
+}
+
+/** Reads the layer's records. Call it within `readBack`. */
+export function readStored(durable: DurableState): Stored {
+  const header = readAt(durable, stableSchema, 'stable');
+  const pieces = Array.from({ length: header?.pieces ?? 0 }, (_, i) =>
+    readAs(v.string(), 'stable', durable.get(stablePrefix + digits(i))),
+  );
+  const own = [...durable].filter(([key]) => key.startsWith(checkpointPrefix));
+  return {
+    stable: header && { n: header.n, digest: header.digest, checkpoints: header.checkpoints },
+    pieces,
+    checkpoints: own.map(([key, value]) => readAs(checkpointSchema, key, value)),
+    stopped: readAt(durable, v.string(), 'stopped'),
+  };
+}

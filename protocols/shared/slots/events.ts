@@ -1,0 +1,78 @@
+/** What the layer tells the screens. */
+import {
+  countField,
+  epochEnded,
+  event,
+  type NoteOf,
+  number,
+  oneOfField,
+  operation,
+  optional,
+  repeated,
+  replica,
+  quoted,
+} from '#protocols/shared/contract/events.ts';
+
+interface Words {
+  /** Of the protocol. */
+  readonly title: string;
+  /** Its word for a slot. */
+  readonly slot: string;
+  /** The numbers of its rules for checkpoints and for state transfer. */
+  readonly checkpoints: string;
+  readonly transfer: string;
+}
+
+export const slotEvents = ({ title, slot, checkpoints, transfer }: Words) => ({
+  proofRefused: event(
+    'warning',
+    { from: replica },
+    '{who} refuses a proof that {from} sent: it is not valid',
+  ),
+  checkpointStable: event(
+    'plain',
+    { n: number },
+    `{who} deletes the votes up to ${slot} {n}: a quorum has the same state there`,
+    { rule: checkpoints },
+  ),
+  stateFetched: event(
+    'plain',
+    { n: number, from: replica },
+    `{who} is far behind and fetches the state after ${slot} {n} from {from}`,
+    { rule: transfer },
+  ),
+  stateRefused: event(
+    'warning',
+    { n: number, from: replica },
+    '{who} refuses a piece of the state that {from} sent: its digest is wrong',
+    { rule: transfer },
+  ),
+  /** `from` is `null` if the state was on the replica's own disk. */
+  stateInstalled: event(
+    'plain',
+    { n: number, from: optional(replica, null) },
+    `{who} goes on from the state after ${slot} {n}, sent by {from}`,
+    { rule: transfer },
+  ),
+  requestsRefused: event(
+    'plain',
+    {
+      reason: oneOfField({
+        overloaded: 'too many wait already',
+        'stopped-voting': 'it stopped signing',
+      }),
+      count: countField('a command', '# commands'),
+    },
+    '{who} cannot take {count}: {reason}',
+  ),
+  operationRefused: event(
+    'plain',
+    { operation },
+    `{who} cannot {operation}: ${title} has no such operation`,
+  ),
+  assumptionBroken: event('warning', { text: quoted }, '{who} stops signing: “{text}”'),
+  repeated,
+  epochEnded,
+});
+
+export type SlotNote = NoteOf<ReturnType<typeof slotEvents>>;

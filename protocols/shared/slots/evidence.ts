@@ -1,0 +1,20 @@
+/** Evidence in the layer's statements. */
+import { shortDigest } from '#protocols/shared/kit/encoding/digest.ts';
+import { twoByOneSigner, type EvidenceKind } from '#protocols/shared/kit/evidence/evidence.ts';
+import type { Statement } from '#protocols/shared/kit/signatures/signed.ts';
+import type { Checkpoint } from './messages.ts';
+
+const isCheckpoint = (body: Statement): body is Checkpoint => body.kind === 'CHECKPOINT';
+
+/** The decided commands determine the state after a slot, so an honest replica signs only one. */
+export const doubleCheckpoint: EvidenceKind<Statement> = {
+  id: 'E3',
+  title: 'two checkpoints of one slot',
+  convicts(parts) {
+    const [a, b] = twoByOneSigner(parts) ?? [];
+    if (!a || !b) return null;
+    if (!isCheckpoint(a) || !isCheckpoint(b)) return null;
+    if (a.n !== b.n || a.digest === b.digest) return null;
+    return `claims the states ${shortDigest(a.digest)} and ${shortDigest(b.digest)} after slot ${a.n}`;
+  },
+};

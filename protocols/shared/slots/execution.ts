@@ -1,0 +1,143 @@
+/** Execution of decided batches in order, their history, and the resulting state as text. */
+import * as v from 'valibot';
+import { integerSchema } from '#protocols/shared/contract/client.ts';
+import type { ExecutedSlot } from '#protocols/shared/contract/protocol.ts';
+import { type Service, serviceCheckpointSchema } from '#protocols/shared/contract/service.ts';
+import type { RequestOutcome } from '#protocols/shared/contract/sessions.ts';
+import { cutIntoPieces, withDigests } from '#protocols/shared/kit/certified-state.ts';
+import { digestSchema, sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
+import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
+import { parseSlices } from '#protocols/shared/kit/encoding/slices.ts';
+import { answer } from './clients.ts';
+import type { SlotRules } from './rules.ts';
+import type { SlotsCore, LedgerSlot, SlotState, Snapshot } from './state.ts';
+import { applyRequest } from '#protocols/shared/kit/requests/signed-requests.ts';
+
+/**
+ * P10: executes the decided `batch` as the next slot, and answers its clients. `checkpointIfDue` must follow.
+ *
+ * @param outcomes the results if the batch was executed tentatively; its clients have been answered then
+ */
+export function executeSlot(
+  core: SlotsCore,
+  digest: string,
+  batch: Batch,
+  outcomes: readonly RequestOutcome[] | null = null,
+): void {
+  const { state, rules, context } = core;
+  state.executed++;
+  remember(state, state.executed, digest);
+  for (const [i, request] of batch.entries()) {
+    const execute = (index: number) =>
+      outcomes?.[i] ?? rules.execute(context.service, request, index);
+    const outcome = applyRequest(core, request, execute);
+    if (!outcomes) answer(core, request, outcome);
+    state.requests.delete(request);
+  }
+}
+
+// The history of executed slots, as one digest that two replicas can compare: h(n) = D(h(c), d(c + 1), …, d(n)). Here d
+// are the digests of the slots, and c is the last multiple of K below n. (In Kotla et al., "Zyzzyva", 2007, §4.1, h(n)
+// is D(h(n - 1), d(n)).) It is part of every checkpoint, so a quorum signs it too (PI8). Between checkpoints it is
+// computed on demand.
+
+/** The history before slot 1. */
+export const emptyHistory = '0'.repeat(64);
+
+/** Notes that slot `n` was executed. Two windows of slots are kept, more than one step can execute. */
+function remember(state: SlotState, n: number, digest: string): void {
+  const { ledger, setting } = state;
+  const slot: LedgerSlot = { n, digest, history: null };
+  ledger.set(n, slot);
+  ledger.delete(n - 2 * setting.window);
+  if (n % setting.checkpointEvery === 0) slot.history = historyAt(state, n);
+}
+
+/** Continues from a fetched state after slot `n`, a multiple of K. The digests of its slots are unknown here. */
+function resumeHistory({ ledger }: SlotState, n: number, history: string): void {
+  for (const key of ledger.keys()) ledger.delete(key);
+  ledger.set(n, { n, digest: null, history });
+}
+
+/** The digest over the digests of all executed slots: 64 hex digits. */
+export function historyOf(state: Readonly<SlotState>): string {
+  return historyAt(state, state.executed);
+}
+
+/** h(n) of a slot that is still in the ledger. */
+function historyAt({ ledger, setting }: Readonly<SlotState>, n: number): string {
+  if (n === 0) return emptyHistory;
+  const known = ledger.get(n)?.history ?? null;
+  if (known !== null) return known;
+  const before = n - 1 - ((n - 1) % setting.checkpointEvery);
+  let text = before === 0 ? emptyHistory : (ledger.get(before)?.history ?? '');
+  for (let i = before + 1; i <= n; i++) text += ` ${ledger.get(i)?.digest ?? ''}`;
+  return sha256Hex(`synod/pbft/history/2 ${text}`);
+}
+
+/** The slots above `n` that are still in the ledger, in order. */
+export function executedAbove(state: Readonly<SlotState>, n: number): ExecutedSlot[] {
+  if (state.executed <= n) return [];
+  return state.ledger
+    .entries()
+    .filter(([other]) => other > n)
+    .map(([other, { digest }]) => ({ n: other, digest, history: historyAt(state, other) }));
+}
+
+// The state at a checkpoint as text: everything that later execution depends on (P11).
+
+const stateSchema = v.strictObject({
+  /** Commands executed. */
+  index: integerSchema,
+  /** The digest over the digests of all slots up to the checkpoint. */
+  history: digestSchema,
+  service: serviceCheckpointSchema,
+});
+
+type CheckpointState = v.InferOutput<typeof stateSchema>;
+
+/** The state after slot `n`. It includes the client table, and nothing that differs between replicas. */
+export function snapshotOf(
+  n: number,
+  { index, history }: Pick<CheckpointState, 'index' | 'history'>,
+  service: Service,
+  rules: SlotRules,
+): Snapshot {
+  const pieces = cutIntoPieces({ index, history, service: rules.checkpointed(service) });
+  return snapshotFrom(n, pieces, rules);
+}
+
+/** The snapshot after slot `n` that consists of these pieces, with its digests. */
+export function snapshotFrom(n: number, pieces: readonly string[], rules: SlotRules): Snapshot {
+  const held = withDigests(pieces);
+  return { n, digest: rules.checkpointDigest(held.pieceDigests), ...held };
+}
+
+/** The state in `pieces`, or `null` if they are malformed. */
+export function parseState(pieces: readonly string[]): CheckpointState | null {
+  return parseSlices(stateSchema, pieces);
+}
+
+/** Continues from `snapshot`: everything up to it counts as executed. `false` if it is malformed. */
+export function restoreState(
+  { state, context, ordering, effects }: SlotsCore,
+  snapshot: Snapshot,
+): boolean {
+  const read = parseState(snapshot.pieces);
+  if (!read) return false;
+  const { service } = context;
+  const wasStopped = service.stopped;
+  service.resume(read.service);
+  state.executed = snapshot.n;
+  state.index = read.index;
+  resumeHistory(state, snapshot.n, read.history);
+  effects.push({ type: 'restore', index: read.index });
+  state.requests.deleteAnswered(service);
+  ordering.onRestored();
+  if (read.service.stoppedAt !== null && !wasStopped) {
+    const digest = service.digest();
+    const note = { note: 'epochEnded', index: read.service.stoppedAt, digest } as const;
+    effects.push({ type: 'note', note });
+  }
+  return true;
+}

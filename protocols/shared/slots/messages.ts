@@ -1,0 +1,102 @@
+/** The layer's messages and their schemas. */
+import * as v from 'valibot';
+import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { digester, digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
+import {
+  type Batch,
+  batchSchema,
+  writeBatch,
+} from '#protocols/shared/kit/requests/signed-batch.ts';
+import { type Signed, signedSchema } from '#protocols/shared/kit/signatures/signed.ts';
+
+/** The digest of a batch. It does not cover the clients' signatures. */
+export const digestOf: (batch: Batch) => string = digester('synod/pbft/batch/5', writeBatch);
+
+/** ⟨CHECKPOINT, n, d, i⟩: the state after slot `n`, client table included (§4.3). */
+export interface Checkpoint {
+  readonly kind: 'CHECKPOINT';
+  readonly n: number;
+  readonly digest: string;
+}
+
+export type SlotMessage =
+  | { readonly type: 'CHECKPOINT'; readonly statement: Signed<Checkpoint> }
+  /** A replica forwards requests of clients (P3). */
+  | { readonly type: 'REQUEST'; readonly requests: Batch }
+  /** A stable checkpoint with its proof. */
+  | { readonly type: 'STABLE'; readonly checkpoints: readonly Signed<Checkpoint>[] }
+  /** Offers a state if the decisions are deleted: a stable checkpoint, and the digests of all pieces of its state. */
+  | {
+      readonly type: 'STATE';
+      readonly checkpoints: readonly Signed<Checkpoint>[];
+      readonly pieces: readonly string[];
+    }
+  | FetchDecided
+  | Fetch
+  | StateData;
+
+/** Asks for the decisions after `executed`, with the proofs of the checkpoints above `stable`; or for a state if they are deleted. */
+export interface FetchDecided {
+  readonly type: 'FETCH-DECIDED';
+  readonly stable: number;
+  readonly executed: number;
+}
+
+/** Asks for pieces of the state at checkpoint `n`, by their index. */
+export interface Fetch {
+  readonly type: 'FETCH';
+  readonly n: number;
+  readonly pieces: readonly number[];
+}
+
+/** One piece of the state at checkpoint `n`. */
+export interface StateData {
+  readonly type: 'DATA';
+  readonly n: number;
+  readonly piece: number;
+  readonly data: string;
+}
+
+/** A sequence number: from 1. */
+export const sequenceSchema = v.pipe(integerSchema, v.minValue(1));
+
+/** A list with at most one item for each voter. */
+export const voters = <T>(item: v.GenericSchema<unknown, T>) =>
+  v.pipe(v.array(item), v.maxLength(limits.votersMax));
+
+export const checkpointSchema = v.strictObject({
+  kind: v.literal('CHECKPOINT'),
+  n: sequenceSchema,
+  digest: digestSchema,
+});
+
+export const slotSchemas = [
+  v.strictObject({ type: v.literal('CHECKPOINT'), statement: signedSchema(checkpointSchema) }),
+  v.strictObject({ type: v.literal('REQUEST'), requests: batchSchema }),
+  v.strictObject({
+    type: v.literal('STABLE'),
+    checkpoints: voters(signedSchema(checkpointSchema)),
+  }),
+  v.strictObject({
+    type: v.literal('FETCH-DECIDED'),
+    stable: integerSchema,
+    executed: integerSchema,
+  }),
+  v.strictObject({
+    type: v.literal('FETCH'),
+    n: sequenceSchema,
+    pieces: v.pipe(v.array(integerSchema), v.maxLength(limits.chunksInFlightMax)),
+  }),
+  v.strictObject({
+    type: v.literal('STATE'),
+    checkpoints: voters(signedSchema(checkpointSchema)),
+    pieces: v.pipe(v.array(digestSchema), v.maxLength(limits.statePiecesMax)),
+  }),
+  v.strictObject({
+    type: v.literal('DATA'),
+    n: sequenceSchema,
+    piece: integerSchema,
+    data: v.pipe(v.string(), v.maxLength(limits.chunkCharactersMax)),
+  }),
+] as const;

@@ -1,0 +1,58 @@
+/** Where a protocol hands over to the layer: at the start, and for the layer's messages. */
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { onCheckpoint, sendCheckpoint } from './checkpoints.ts';
+import { onForwarded } from './clients.ts';
+import type { Stored } from './durable.ts';
+import { restoreState, snapshotFrom } from './execution.ts';
+import type { SlotMessage } from './messages.ts';
+import { type SlotsCore, stretchFrom } from './state.ts';
+import { onFetch, onFetchDecided, onStable, onState, onStateData } from './transfer.ts';
+
+/** Hands a message of the layer to its handler: requests (PBFT §4.1), checkpoints (§4.3) and state transfer. */
+export function onSlotMessage(core: SlotsCore, from: ReplicaId, message: SlotMessage): void {
+  switch (message.type) {
+    case 'REQUEST':
+      return onForwarded(core, message.requests);
+    case 'CHECKPOINT':
+      return onCheckpoint(core, message.statement);
+    case 'STABLE':
+      return refuseUnless(core, from, onStable(core, message.checkpoints));
+    case 'FETCH-DECIDED':
+      return onFetchDecided(core, from, message);
+    case 'STATE':
+      return onState(core, from, message);
+    case 'FETCH':
+      return onFetch(core, from, message);
+    case 'DATA':
+      return onStateData(core, from, message);
+  }
+}
+
+/** Tells the screens if the proof that `from` has sent is not valid. */
+export function refuseUnless({ effects }: SlotsCore, from: ReplicaId, isProof: boolean): void {
+  if (!isProof) effects.push({ type: 'note', note: { note: 'proofRefused', from } });
+}
+
+/** Goes on from the stable checkpoint on the disk. `false` if its state is damaged. */
+export function loadStable(core: SlotsCore, { stable, pieces }: Stored): boolean {
+  const { state, rules, effects } = core;
+  if (!stable) return true;
+  const snapshot = snapshotFrom(stable.n, pieces, rules);
+  if (snapshot.digest !== stable.digest || !restoreState(core, snapshot)) return false;
+  state.stable = stable;
+  state.stableSnapshot = snapshot;
+  state.past = [stretchFrom(stable, snapshot)];
+  effects.push({ type: 'note', note: { note: 'stateInstalled', n: stable.n, from: null } });
+  return true;
+}
+
+/** Repeats its own checkpoints after a restart. `false` if it had stopped signing before: it stays stopped. */
+export function resumeSigning(core: SlotsCore, stored: Stored): boolean {
+  core.state.stopped = stored.stopped;
+  if (stored.stopped !== null) {
+    core.effects.push({ type: 'note', note: { note: 'assumptionBroken', text: stored.stopped } });
+    return false;
+  }
+  for (const checkpoint of stored.checkpoints) sendCheckpoint(core, checkpoint);
+  return true;
+}

@@ -1,0 +1,194 @@
+/** The layer's share of a replica's state, and what the layer needs from a protocol. */
+import type { ClientRequest, SignedRequest } from '#protocols/shared/contract/client.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
+import type { Effect } from '#protocols/shared/contract/replica.ts';
+import type { RequestOutcome } from '#protocols/shared/contract/sessions.ts';
+import type { Answered } from '#protocols/shared/kit/answers.ts';
+import type { Download, Pieces } from '#protocols/shared/kit/certified-state.ts';
+import { NumberTable } from '#protocols/shared/kit/collections/number-table.ts';
+import { RequestPool } from '#protocols/shared/kit/requests/request-pool.ts';
+import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
+import { stoppedWrite } from './durable.ts';
+import type { SlotNote } from './events.ts';
+import type { Checkpoint, SlotMessage } from './messages.ts';
+import type { SlotRules } from './rules.ts';
+import type { SlotSetting } from './setting.ts';
+
+/** The whole state after a slot, as text in pieces. */
+export interface Snapshot extends Pieces {
+  readonly n: number;
+  /** The digest of the checkpoint. It covers the digests of all pieces. */
+  readonly digest: string;
+}
+
+/** A quorum of equal checkpoints. */
+export interface CheckpointProof {
+  readonly n: number;
+  readonly digest: string;
+  readonly checkpoints: readonly Signed<Checkpoint>[];
+}
+
+/** An executed slot. */
+export interface LedgerSlot {
+  readonly n: number;
+  /** Of the executed batch; `null` if the state after the slot was fetched. */
+  readonly digest: string | null;
+  /** h(n) at every multiple of K, `null` elsewhere. */
+  history: string | null;
+}
+
+/** One old state and the decisions after it. */
+export interface Stretch<D> {
+  readonly start: CheckpointProof;
+  /** The state there; `null` for 0. */
+  readonly snapshot: Snapshot | null;
+  /** By sequence number. */
+  readonly decided: Map<number, D>;
+  /** `start` and later stable checkpoints, by sequence number. Each moves the window of a replica that is behind. */
+  readonly stable: Map<number, CheckpointProof>;
+  /** Upper bound for the size of its decisions. */
+  bytes: number;
+}
+
+/** A transfer from other replicas to this one. It asks one of them at a time. */
+export interface StateTransfer {
+  replier: ReplicaId;
+  /** It sent something useful since it was last asked after a silence. */
+  helped: boolean;
+  /** Timeouts since then. */
+  silences: number;
+  /** How many repliers this replica has given up. */
+  inVain: number;
+  /** The value of h when decisions were last asked for. Received decisions increase h. */
+  askedAt: number;
+  /** The state that is sent instead if the decisions are deleted. */
+  incoming: IncomingState | null;
+}
+
+/** The state of a proven checkpoint that is being fetched. */
+export interface IncomingState extends Download {
+  readonly proof: CheckpointProof;
+  /** Whether the current replier offered it. */
+  isOfReplier: boolean;
+}
+
+/** @typeParam D the protocol's message that tells another replica the decision of a slot, or a list of them */
+export interface SlotState<D = unknown> {
+  readonly self: ReplicaId;
+  readonly setting: SlotSetting;
+  /** Why this replica stopped signing: its fault model was broken. `null` as long as it signs. */
+  stopped: string | null;
+
+  /** Every slot up to here is committed and executed; `stable.n <= executed`. */
+  executed: number;
+  /** Commands executed so far. */
+  index: number;
+  /** The newest executed slots, back to the last two checkpoints at least. */
+  readonly ledger: NumberTable<LedgerSlot>;
+
+  /** Durable. The last stable checkpoint: h is its `n`, 0 before the first. */
+  stable: CheckpointProof;
+  /** The state there; `null` before the first. */
+  stableSnapshot: Snapshot | null;
+  /** Old states and the decisions after them, for replicas that are behind. Oldest first. */
+  past: readonly [Stretch<D>] | readonly [Stretch<D>, Stretch<D>];
+  /** For each other replica the last checkpoint that it claims to have. */
+  readonly reached: Map<ReplicaId, number>;
+  /** Own checkpoints above `stable`. */
+  readonly snapshots: Map<number, Snapshot>;
+  /** By signer and sequence number: near ones, and the highest one beyond (K11). */
+  readonly checkpoints: Map<ReplicaId, Map<number, Signed<Checkpoint>>>;
+  /** A proven checkpoint above `executed`: this replica is behind (P12). */
+  proven: CheckpointProof | null;
+  transfer: StateTransfer | null;
+
+  /** Known requests that have not executed, with a share for each member (P3, K11). */
+  readonly requests: RequestPool;
+  /** What this replica sent to others recently (K11). */
+  readonly answered: Answered;
+}
+
+/** What the layer needs from the protocol that fills the slots. */
+export interface Ordering<D> {
+  /** The prefixes of its records for single slots, such as `batch/`. The slot's `digits` follow. */
+  readonly slotPrefixes: readonly string[];
+  /** The replica that clients should ask first, if there is one. */
+  leader(): ReplicaId | null;
+  /** The message that tells the decision of slot `n` above h; `null` if there is none. */
+  decided(n: number): D | null;
+  /** An upper bound for the size of that message. */
+  bytesOf(decided: D): number;
+  /** Deletes what it holds in memory for the slots up to `n`, the new stable checkpoint. */
+  forget(n: number): void;
+  /** `executed` has jumped to a checkpoint, from the disk or from another replica. */
+  onRestored(): void;
+  /** Executes the decided slots that follow `executed`. */
+  executeReady(): void;
+  /** A request has begun to wait. */
+  onWaiting?(request: SignedRequest): void;
+  onStopped?(): void;
+  /** The view in which this outcome is only tentative; `null` if it is final. */
+  tentativeIn?(outcome: RequestOutcome): number | null;
+}
+
+/** What the handlers of one replica share. */
+export interface SlotsCore<D = unknown> {
+  readonly state: SlotState<D>;
+  readonly context: ReplicaContext;
+  readonly rules: SlotRules;
+  readonly ordering: Ordering<D>;
+  /** Effects of the event that is being handled, in order. */
+  readonly effects: { push(effect: Effect<SlotMessage, SlotNote>): unknown };
+}
+
+/** Checkpoint 0 needs no proof: every replica has its state. */
+const genesis: CheckpointProof = { n: 0, digest: '', checkpoints: [] };
+
+export function initialSlotState<D>(self: ReplicaId, setting: SlotSetting): SlotState<D> {
+  return {
+    self,
+    setting,
+    stopped: null,
+    executed: 0,
+    index: 0,
+    ledger: new NumberTable(),
+    stable: genesis,
+    stableSnapshot: null,
+    past: [stretchFrom(genesis, null)],
+    reached: new Map(),
+    snapshots: new Map(),
+    checkpoints: new Map(),
+    proven: null,
+    transfer: null,
+    requests: new RequestPool(),
+    answered: new Map(),
+  };
+}
+
+/** A stretch that begins at this stable checkpoint, without decisions yet. */
+export function stretchFrom<D>(start: CheckpointProof, snapshot: Snapshot | null): Stretch<D> {
+  return { start, snapshot, decided: new Map(), stable: new Map([[start.n, start]]), bytes: 0 };
+}
+
+export function othersThan({ self, setting }: Readonly<SlotState>): ReplicaId[] {
+  return setting.voters.filter((id) => id !== self);
+}
+
+/** The outcome of `request` if it is committed, otherwise `null`. */
+export function committedOutcome(
+  { state, context }: SlotsCore,
+  request: ClientRequest,
+): RequestOutcome | null {
+  const outcome = context.service.outcomeOf(request);
+  return outcome && outcome.index <= state.index ? outcome : null;
+}
+
+/** The fault model is broken: from now on this replica signs and executes nothing, even after a restart. */
+export function stopSigning(core: SlotsCore, reason: string): void {
+  const { state, effects } = core;
+  state.stopped = reason;
+  core.ordering.onStopped?.();
+  effects.push({ type: 'persist', writes: [stoppedWrite(reason)] });
+  effects.push({ type: 'note', note: { note: 'assumptionBroken', text: reason } });
+}

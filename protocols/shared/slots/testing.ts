@@ -1,0 +1,130 @@
+/** The layer's share of a protocol's harness: its invariants, its milestones and its corrupted messages. */
+import type { Violation } from '#protocols/shared/checking/checker.ts';
+import type { DeepState, Milestone } from '#protocols/shared/checking/harness.ts';
+import type { Repeat } from '#protocols/shared/checking/repeats.ts';
+import { ServiceInvariants } from '#protocols/shared/checking/service-invariants.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Effect } from '#protocols/shared/contract/replica.ts';
+import { Incarnations } from '#protocols/shared/kit/incarnations.ts';
+import type { SlotNote } from './events.ts';
+import type { SlotMessage } from './messages.ts';
+import type { SlotState } from './state.ts';
+
+/** The numbers that the protocol's README gives these invariants. */
+interface Ids {
+  /** All replicas execute the same commands in the same order, and never less than before. */
+  readonly execution: string;
+  /** h never decreases, and memory is bounded whatever others send (K11). */
+  readonly bounds: string;
+  /** All checkpoints of one slot have the same digest. */
+  readonly checkpoints: string;
+}
+
+/** Follows one cluster. Feed it each honest replica after each step. */
+export class SlotInvariants {
+  readonly #ids: Ids;
+  readonly #service: ServiceInvariants;
+  readonly #lives = new Incarnations((state: Readonly<SlotState>) => ({
+    state,
+    stable: 0,
+    executed: 0,
+    index: 0,
+  }));
+  /** Digests of checkpoints, by slot. */
+  readonly #checkpoints = new Map<number, string>();
+  /** Commands executed up to a slot. */
+  readonly #indices = new Map<number, number>();
+
+  constructor(ids: Ids) {
+    this.#ids = ids;
+    this.#service = new ServiceInvariants(ids.execution);
+  }
+
+  /** Adds violations to `found`. */
+  check(
+    state: Readonly<SlotState>,
+    effects: readonly Effect<unknown, unknown>[],
+    found: Violation[],
+  ): void {
+    const { self, executed, index, stable, snapshots, stopped } = state;
+    const { execution, bounds, checkpoints } = this.#ids;
+    const fail = (id: string, text: string) => found.push({ id, text: `${self} ${text}` });
+    const life = this.#lives.of(state);
+    if (executed !== life.executed && differs(this.#indices, executed, index)) {
+      fail(execution, `executed ${index} commands up to ${executed}`);
+    }
+    const taken = stable.n === life.stable ? snapshots.values() : [...snapshots.values(), stable];
+    for (const { n, digest } of taken) {
+      if (differs(this.#checkpoints, n, digest))
+        fail(checkpoints, `has another state after slot ${n}`);
+    }
+    this.#service.check(self, effects, found);
+    if (stable.n < life.stable) fail(bounds, 'lowered h');
+    if (executed < life.executed || index < life.index)
+      fail(execution, 'executed less than before');
+    if (stable.n > executed) fail(execution, 'has a stable checkpoint of what is not executed');
+    life.stable = stable.n;
+    life.executed = executed;
+    life.index = index;
+    const excess = excessOf(state);
+    if (excess !== null) fail(bounds, `keeps ${excess}`);
+    if (stopped !== null) fail('A1', `saw that ${stopped}`);
+  }
+}
+
+/** Notes the first value for `key`, and returns whether `value` is another one. */
+export function differs<K, V>(known: Map<K, V>, key: K, value: V): boolean {
+  if (!known.has(key)) known.set(key, value);
+  return known.get(key) !== value;
+}
+
+function excessOf({
+  setting,
+  checkpoints,
+  requests,
+  snapshots,
+}: Readonly<SlotState>): string | null {
+  const { voters, checkpointEvery } = setting;
+  if (checkpoints.size > voters.length) return `${checkpoints.size} signers of checkpoints`;
+  if (requests.size > limits.requestsWaitingMax) return `${requests.size} requests`;
+  if (snapshots.size > setting.window / checkpointEvery) return `${snapshots.size} snapshots`;
+  for (const { size } of checkpoints.values()) {
+    if (size > (setting.window + limits.slotsInWindowMax) / checkpointEvery + 1)
+      return `${size} checkpoints`;
+  }
+  return null;
+}
+
+/** The milestone that one of the layer's notes reports; `null` for all other notes. */
+export function slotMilestoneOf(told: { readonly note: string }): Milestone | null {
+  const note = told as SlotNote;
+  if (note.note === 'checkpointStable') return { type: 'snapshotTaken' };
+  return note.note === 'stateInstalled' && note.from !== null
+    ? { type: 'snapshotInstalled' }
+    : null;
+}
+
+export const stateInstalled: DeepState<unknown, { readonly note: string }> = {
+  title: 'a state installed from another replica',
+  isReachedBy: (note) => slotMilestoneOf(note)?.type === 'snapshotInstalled',
+};
+
+/** A piece of a state names the checkpoint and the place that were asked for. */
+export const pieceRepeat: Repeat<unknown> = {
+  askedIn(received) {
+    const message = received as SlotMessage;
+    if (message.type !== 'FETCH') return [];
+    return message.pieces.map((piece) => `FETCH with n ${message.n}, piece ${piece}`);
+  },
+  answeredIn(sent) {
+    const message = sent as SlotMessage;
+    return message.type === 'DATA' ? `FETCH with n ${message.n}, piece ${message.piece}` : null;
+  },
+};
+
+/** The layer's share of a `Mutator`: the message with a corrupted piece of state; `null` if it carries none. */
+export function corruptState<M extends { readonly type: string }>(sent: M): M | null {
+  const message = sent as unknown as SlotMessage;
+  if (message.type === 'DATA') return { ...sent, data: message.data.replaceAll('1', '2') };
+  return message.type === 'STATE' ? { ...sent, pieces: message.pieces.toReversed() } : null;
+}

@@ -1,9 +1,0 @@
-/** The layer's share of what screens show. */
-import type { MessageSummary } from '#protocols/contract/summary.ts';
-import type { SlotMessage } from './messages.ts';
-
-export function summarizeSlotMessage({ type: name }: SlotMessage): MessageSummary {
-  const shape = name === 'CHECKPOINT' ? 'granted' : 'request';
-  const isLight = name === 'CHECKPOINT' || name === 'FETCH' || name === 'FETCH-DECIDED';
-  return { name, term: null, shape, heavy: !isLight };
-}

@@ -1,0 +1,35 @@
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { onMissingPart } from '#runtime/version/missing-parts.ts';
+  import { setEmbedded } from '#ui/base/share/context.ts';
+  import UpgradeNote from '#ui/base/upgrade/UpgradeNote.svelte';
+  import EmbeddedCluster from './EmbeddedCluster.svelte';
+  import NotShown from './NotShown.svelte';
+  import { embeddedAt } from './shown.ts';
+
+  /** All of `embed.html`: a simulated cluster or a lesson, in somebody else's page. */
+  setEmbedded();
+  let hash = $state(location.hash);
+  const content = $derived(embeddedAt(hash));
+  let isPartMissing = $state(false);
+  onMount(() => onMissingPart(() => (isPartMissing = true)));
+</script>
+
+<svelte:window onhashchange={() => (hash = location.hash)} />
+
+{#key content}
+  {#if content?.kind === 'cluster'}
+    <EmbeddedCluster open={content.open} />
+  {:else if content}
+    {#await import('./EmbeddedLesson.svelte')}
+      <p class="entering" role="status">Loading the lesson…</p>
+    {:then { default: EmbeddedLesson }}
+      <EmbeddedLesson id={content.id} />
+    {:catch}
+      <NotShown why="The lesson did not load." />
+    {/await}
+  {:else}
+    <NotShown why="Only a scenario, a lesson or a run can be shown inside another page." />
+  {/if}
+{/key}
+{#if isPartMissing}<UpgradeNote kind="part" onClose={() => (isPartMissing = false)} />{/if}

@@ -1,0 +1,22 @@
+<script lang="ts">
+  import { lessonNamed } from '#features/workshop/lessons/content/index.ts';
+  import { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated.ts';
+  import NotShown from './NotShown.svelte';
+  import PlayedLesson from './PlayedLesson.svelte';
+
+  /** A lesson for one person. */
+  const { id }: { readonly id: string } = $props();
+  const lesson = $derived(lessonNamed(id));
+</script>
+
+{#if lesson}
+  {#await SimulatedLesson.open(lesson, Math.floor(Math.random() * 2 ** 30))}
+    <p class="entering" role="status">Loading the lesson…</p>
+  {:then played}
+    <PlayedLesson {played} />
+  {:catch}
+    <NotShown why="The lesson did not load." />
+  {/await}
+{:else}
+  <NotShown why="There is no such lesson." />
+{/if}

@@ -1,0 +1,24 @@
+<script lang="ts">
+  import Wordmark from '#ui/base/kit/Wordmark.svelte';
+
+  /** Fills a frame that has nothing to play. `why` is a sentence. */
+  const { why }: { readonly why: string } = $props();
+</script>
+
+<main>
+  <h1 translate="no"><Wordmark /></h1>
+  <p>{why}</p>
+  <a class="button" href="#/">Open Synod</a>
+</main>
+
+<style>
+  main {
+    display: grid;
+    gap: var(--s4);
+    place-content: center;
+    justify-items: center;
+    min-height: 100dvh;
+    padding: var(--s4);
+    text-align: center;
+  }
+</style>

@@ -1,0 +1,10 @@
+/** The entry of `embed.html`. Nothing that it imports can enter a room or open a seat: `tests/app/embed` checks that. */
+import '#ui/base/kit/styles/index.css';
+import { mount } from 'svelte';
+import Embed from './Embed.svelte';
+import { allowWorkersInSandbox, leaveFocusAndScrollAlone } from './frame.ts';
+
+leaveFocusAndScrollAlone();
+allowWorkersInSandbox();
+document.querySelector('#loading')?.remove();
+mount(Embed, { target: document.body });

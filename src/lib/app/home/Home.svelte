@@ -1,0 +1,187 @@
+<script lang="ts">
+  import Card from '#ui/screens/entry/Card.svelte';
+  import CodeForm from '#ui/screens/entry/CodeForm.svelte';
+  import Page from '#ui/base/site/Page.svelte';
+  import { afterFirstPaint } from './after-first-paint.ts';
+  import ClusterCard from './cluster/ClusterCard.svelte';
+  import FeaturedScenarios from './FeaturedScenarios.svelte';
+  import LearnCard from './LearnCard.svelte';
+
+  /** The first page. What needs the protocols' code is loaded after its text shows, into places of a fixed size. */
+  const { onFollow }: { readonly onFollow: (typed: string) => Promise<boolean> } = $props();
+
+  const cards = afterFirstPaint(
+    () => import('#features/reference/protocol-pages/ProtocolCards.svelte'),
+  );
+</script>
+
+<Page title="Consensus between browsers">
+  {#snippet heading()}
+    <div class="hero">
+      <hgroup>
+        <p class="soft">A playground for distributed consensus</p>
+        <h1><span>Crash your replica.</span> <span>Cut it off.</span> <span>Make it lie.</span></h1>
+      </hgroup>
+      <p class="claim soft">
+        Phones and browser tabs become one small database. Each holds a real copy, and they use
+        Raft, Paxos or PBFT to agree on every change. Break your copy, and watch what the others do.
+      </p>
+      <div class="cluster"><ClusterCard /></div>
+    </div>
+  {/snippet}
+
+  <div class="ways">
+    <LearnCard />
+    <Card
+      icon="groups"
+      title="Run a room"
+      text="Guests scan a code, and every phone is a replica. Or use three tabs on one laptop."
+    >
+      <a class="button" href="#/rooms#starter">Start a room</a>
+    </Card>
+    <Card
+      icon="qr"
+      title="Join"
+      text="The code is on the facilitator’s screen. You give your name in the next step."
+    >
+      <CodeForm {onFollow} isOneLine />
+    </Card>
+  </div>
+
+  <section>
+    <header class="wrap">
+      <h2>Protocols</h2>
+      <p class="soft">Each has a page: how it works, how it breaks, and a cluster to try alone.</p>
+    </header>
+    <div class="protocols">
+      {#await cards then { default: ProtocolCards }}
+        <ProtocolCards />
+      {:catch}
+        <p>The protocols did not load.</p>
+      {/await}
+    </div>
+  </section>
+
+  <section>
+    <header class="wrap">
+      <h2>See it go wrong</h2>
+      <p class="soft">Prepared runs that stop at the important moments.</p>
+      <a href="#/scenarios">All scenarios</a>
+    </header>
+    <FeaturedScenarios />
+  </section>
+
+  <section>
+    <header class="wrap">
+      <h2>Write it yourself</h2>
+      <p class="soft">In the page, with nothing to install.</p>
+    </header>
+    <div class="ways">
+      <Card
+        icon="steps"
+        title="Your own Raft"
+        text="About 150 lines, in five stages. The simulator shows a short run that breaks them."
+      >
+        <a class="button" href="#/code">Write a Raft</a>
+      </Card>
+      <Card
+        icon="mask"
+        title="Your own lie"
+        text="Ten lines decide what your replica tells the others. Can they convict you?"
+      >
+        <a class="button" href="#/code/lie">Write a lie</a>
+      </Card>
+    </div>
+  </section>
+</Page>
+
+<style>
+  .hero {
+    display: grid;
+    grid-template: 'title cluster' 1fr 'claim cluster' 0.8fr / minmax(0, 1fr) minmax(0, 1.15fr);
+    gap: var(--s5) var(--s6);
+    margin-bottom: var(--s4);
+  }
+
+  hgroup {
+    display: grid;
+    grid-area: title;
+    gap: var(--s3);
+    align-self: end;
+    font-weight: var(--semibold);
+  }
+
+  h1 {
+    font-size: clamp(2rem, 4.1vw, 3.375rem);
+    line-height: 1.05;
+    letter-spacing: -0.035em;
+  }
+
+  h1 span {
+    display: block;
+  }
+
+  .claim {
+    grid-area: claim;
+    max-width: 27em;
+    font-size: var(--t-l);
+    text-wrap: pretty;
+  }
+
+  .cluster {
+    grid-area: cluster;
+  }
+
+  .ways {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 18rem), 1fr));
+    gap: var(--s4);
+  }
+
+  section {
+    margin-top: var(--s7);
+  }
+
+  header {
+    gap: var(--s1) var(--s3);
+    align-items: baseline;
+    margin-bottom: var(--s4);
+  }
+
+  header p {
+    flex: auto;
+  }
+
+  h2 {
+    font-size: var(--t-xl);
+  }
+
+  .protocols {
+    min-height: 302px;
+  }
+
+  /* On a phone, the cluster comes before the long sentences, so that the first screen shows it. */
+  @media (--narrow) {
+    .hero {
+      grid-template: 'title' 'cluster' 'claim' / minmax(0, 1fr);
+      gap: var(--s4);
+    }
+
+    hgroup p {
+      display: none;
+    }
+
+    h1 span + span {
+      display: inline;
+    }
+
+    .claim {
+      max-width: none;
+      font-size: inherit;
+    }
+
+    section {
+      margin-top: var(--s6);
+    }
+  }
+</style>

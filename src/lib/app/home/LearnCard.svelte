@@ -1,0 +1,29 @@
+<script lang="ts">
+  import Card from '#ui/screens/entry/Card.svelte';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import { readProgress } from '#features/workshop/ui/learn/progress.ts';
+
+  /** The main button of the first page: the first lesson, or the one at which this person stopped. */
+  const { bookmark, done } = readProgress();
+
+  function nextStep() {
+    if (bookmark) return { href: `#/lessons/${bookmark.id}`, label: `Continue: ${bookmark.title}` };
+    if (done.length > 0) return { href: '#/learn', label: 'Choose a lesson' };
+    return { href: '#/lessons/who-takes-over', label: 'Start here: crash the leader' };
+  }
+  const { href, label } = nextStep();
+</script>
+
+<Card
+  icon="book"
+  title="Learn"
+  text="Short lessons: guess what will happen, then try it. You need no account."
+>
+  <a class="button primary" {href}>{label}<Icon name="right" size={16} /></a>
+</Card>
+
+<style>
+  a {
+    padding-inline: var(--s2);
+  }
+</style>

@@ -1,0 +1,12 @@
+<script lang="ts">
+  import Page from '#ui/base/site/Page.svelte';
+  import Gallery from './Gallery.svelte';
+</script>
+
+<Page
+  title="Scenarios"
+  section="learn"
+  lead="Each scenario runs the real protocol in a simulated cluster, and stops where there is something to see. You can go back, and carry on differently."
+>
+  <Gallery />
+</Page>

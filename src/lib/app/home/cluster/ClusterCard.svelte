@@ -1,0 +1,60 @@
+<script lang="ts">
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import { afterFirstPaint } from '../after-first-paint.ts';
+
+  /** The place of the running cluster. Its size does not depend on its content, so nothing moves when that has loaded. */
+  const loading = afterFirstPaint(async () => {
+    const [{ default: RunningCluster }, { Cluster }] = await Promise.all([
+      import('./RunningCluster.svelte'),
+      import('./cluster.ts'),
+    ]);
+    return { RunningCluster, cluster: await Cluster.open() };
+  });
+</script>
+
+<section class="surface" aria-label="A running cluster">
+  {#await loading}
+    <p class="soft">Starting five replicas…</p>
+  {:then { RunningCluster, cluster }}
+    <RunningCluster {cluster} />
+  {:catch}
+    <p class="soft">The cluster did not load.</p>
+  {/await}
+  <a class="button quiet compact" href="#/alone/raft">Try alone<Icon name="right" size={16} /></a>
+</section>
+
+<style>
+  section {
+    position: relative;
+    display: grid;
+    grid-template: 56px clamp(290px, 100dvh - 408px, 400px) 72px / minmax(0, 1fr);
+  }
+
+  p {
+    grid-row: 2;
+    place-self: center;
+  }
+
+  a {
+    position: absolute;
+    inset: var(--s2) var(--s1) auto auto;
+    gap: var(--s1);
+    padding-inline: var(--s2);
+  }
+
+  /* In a translation, it may reach into the note beside it. */
+  a:not(:hover) {
+    background: var(--surface);
+  }
+
+  @media (--narrow) {
+    section {
+      grid-template-rows: 56px 290px 72px;
+    }
+
+    /* The sentence above needs the whole width. */
+    a {
+      top: 16px;
+    }
+  }
+</style>

@@ -1,0 +1,70 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { setRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import { clusterProtocol, type Cluster } from './cluster.ts';
+  import ClusterLog from './ClusterLog.svelte';
+  import ClusterRing from './ClusterRing.svelte';
+  import { ClusterPlayer } from './player.svelte.ts';
+
+  /** The three rows of `ClusterCard`: how the cluster stands, its ring, and its log. */
+  const { cluster }: { readonly cluster: Cluster } = $props();
+  const player = new ClusterPlayer(untrack(() => cluster));
+  const { view, clock, noteInput } = $derived(player);
+  setRoomProtocol(() => clusterProtocol);
+
+  let isInWindow = $state(false);
+  let visibility = $state<DocumentVisibilityState>();
+  $effect(() => {
+    if (!isInWindow || visibility !== 'visible') return;
+    untrack(() => player.setSeen(true));
+    return () => player.setSeen(false);
+  });
+
+  function watch(element: HTMLElement) {
+    const observer = new IntersectionObserver((changes) => {
+      isInWindow = changes.at(-1)?.isIntersecting ?? false;
+    });
+    observer.observe(element);
+    return () => observer.disconnect();
+  }
+</script>
+
+<svelte:document bind:visibilityState={visibility} />
+<svelte:window
+  onpointermove={noteInput}
+  onpointerdown={noteInput}
+  onkeydown={noteInput}
+  onscroll={noteInput}
+/>
+
+<div class="state">
+  <p class="row" role="status">
+    <i class="tone-{view.state.tone}"></i><strong>{view.state.text}</strong>
+  </p>
+  <p class="note small soft ellipsis">
+    {player.isResting ? 'It rests until you move.' : 'Real Raft, simulated here.'}
+  </p>
+</div>
+<div {@attach watch}>
+  <ClusterRing {view} {clock} onToggle={(machine) => player.toggle(machine)} />
+</div>
+<ClusterLog entries={view.entries} />
+
+<style>
+  .state {
+    padding: var(--s2) var(--s3);
+  }
+
+  i {
+    flex: none;
+    width: 8px;
+    height: 8px;
+    background: currentColor;
+    border-radius: 50%;
+  }
+
+  /* The card has a link at the end of this line. */
+  .note {
+    padding-inline: var(--s4) 7.5em;
+  }
+</style>

@@ -1,0 +1,189 @@
+<script lang="ts">
+  import type { RoomScreen } from './room-screen.svelte.ts';
+  import type { RoomView, RoomActions } from '#ui/screens/room/view.ts';
+  import { keyAction } from '#ui/base/kit/keys.ts';
+  import ConductorButtons from '#features/workshop/ui/lessons/room/ConductorButtons.svelte';
+  import LessonPicker from '#features/workshop/ui/lessons/picker/LessonPicker.svelte';
+  import ResultsButton from '#features/workshop/ui/lessons/room/ResultsButton.svelte';
+  import LessonSlide from '#features/workshop/ui/lessons/slide/LessonSlide.svelte';
+  import LivePicture from '#features/workshop/ui/lessons/slide/LivePicture.svelte';
+  import WorkshopSummary from '#features/workshop/ui/lessons/room/WorkshopSummary.svelte';
+  import FreezeButton from '#ui/panels/facilitator/FreezeButton.svelte';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import PeopleButton from '#ui/panels/people/PeopleButton.svelte';
+  import NotesButton from '#features/workshop/ui/remote/NotesButton.svelte';
+  import RemoteButton from '#features/workshop/ui/remote/RemoteButton.svelte';
+  import RoomNotes from '#ui/cluster/status/RoomNotes.svelte';
+  import RoomSheets, { type OpenSheet } from '#ui/screens/room/RoomSheets.svelte';
+  import YouLead from '#ui/screens/room/YouLead.svelte';
+  import WallStage from '#ui/cluster/wall/WallStage.svelte';
+  import Wall from '#ui/screens/room/Wall.svelte';
+
+  /** A room without its many controls: the lesson that it plays, or the view for a wall. */
+  interface Props {
+    readonly screen: RoomScreen;
+    readonly view: RoomView;
+    readonly actions: RoomActions;
+    readonly isWall: boolean;
+    /** Whether the room may see this screen: a wall, or a facilitator's own lesson at the projector. */
+    readonly isProjected: boolean;
+    /** `null` while the controls would give something away. */
+    readonly onControls: (() => void) | null;
+  }
+  const { screen, view, actions, isWall, isProjected, onControls }: Props = $props();
+  const { lessons, lookBack, printer, session } = $derived(screen);
+  const { header } = $derived(view);
+  const {
+    workshop,
+    conducting,
+    lead,
+    view: lesson,
+    isConductor,
+    conductorName,
+  } = $derived(lessons);
+  const picture = $derived(
+    lookBack.picture ?? { ...view, convictions: view.forensics?.convictions ?? [] },
+  );
+  const self = $derived((!isWall && view.seats.find(({ mine }) => mine)?.id) || null);
+  const onShowAll = $derived(isConductor ? () => lead.give({ type: 'showAgain' }) : undefined);
+  let sheet = $state<OpenSheet | null>(null);
+
+  /** When the last lesson ended, in ms of `performance.now()`. */
+  let lessonsEndedAt = $state(-Infinity);
+  const isInLessons = $derived(lessons.isOn);
+  $effect(() => (isInLessons ? () => (lessonsEndedAt = performance.now()) : undefined));
+
+  function onkeydown(event: KeyboardEvent) {
+    if (document.querySelector('dialog[open]')) return;
+    const action = keyAction(event, event.target);
+    if (action === 'legend') sheet = { kind: action };
+    if (action === 'freeze' && header.facilitator) void actions.freeze(!header.frozen);
+  }
+</script>
+
+<svelte:window {onkeydown} />
+
+{#snippet corner()}
+  {#if isWall || header.facilitator}
+    <button
+      class="code mono"
+      type="button"
+      aria-label="Invite to {header.code}"
+      onclick={() => (sheet = { kind: 'invite' })}
+    >
+      <Icon name={header.locked ? 'lock' : 'qr'} /><span translate="no">{header.code}</span>
+    </button>
+  {/if}
+{/snippet}
+
+{#snippet notes()}<RoomNotes {header} {actions} />{/snippet}
+
+{#snippet notLoaded()}
+  <p role="alert">The printer did not load. Check your network, and reload.</p>
+{/snippet}
+
+{#snippet live()}
+  {#if lesson?.look === 'paper' || lesson?.look === 'sessions'}
+    {@const only = lesson.look}
+    {#await import('#features/printer/ui/RoomLessonPicture.svelte') then { default: Picture }}
+      <Picture {session} {printer} {only} {isWall} />
+    {:catch}{@render notLoaded()}{/await}
+  {:else if isWall}
+    <WallStage
+      {picture}
+      epoch={header.epoch}
+      since={lessonsEndedAt}
+      look={lesson?.look}
+      said={lesson ? (lesson.said ?? []) : null}
+      isFacilitator={header.facilitator}
+    />
+  {:else}<LivePicture {header} {picture} look={lesson?.look} />{/if}
+{/snippet}
+
+{#snippet scenario(route: string)}
+  {#await import('#features/workshop/ui/lessons/scenario/RoomScenario.svelte') then { default: RoomScenario }}
+    <RoomScenario {route} stop={lesson?.step ?? 0} large={isWall} />
+  {:catch}
+    <p role="alert">The scenario did not load.</p>
+  {/await}
+{/snippet}
+
+{#snippet foot()}
+  <PeopleButton isTool />
+  <button class="quiet" type="button" onclick={() => (sheet = { kind: 'legend' })}>Help</button>
+  {#if onControls}<button class="quiet" type="button" onclick={onControls}>Controls</button>{/if}
+  {#if lesson?.record && view.forensics?.exports && header.seated}
+    <button class="quiet" type="button" onclick={actions.saveTranscript}>
+      Save what was signed
+    </button>
+  {/if}
+  {#if conducting}
+    <FreezeButton isFrozen={header.frozen} onFreeze={actions.freeze} />
+    <LessonPicker {lessons} members={view.members} quiet />
+    {#if isWall && !lessons.isOn && !printer.order}
+      <button class="quiet" type="button" onclick={() => actions.openPrinter('lock')}>
+        Printer
+      </button>
+    {/if}
+    <ResultsButton session={screen.session} {lessons} />
+    {#if lesson && !isProjected}<NotesButton {lessons} />{/if}
+    {#if lessons.isOn}<RemoteButton {header} {actions} {lead} />{/if}
+    {#if lead.desk && isConductor}
+      <ConductorButtons {lead} desk={lead.desk} />
+    {:else if lesson}
+      <button type="button" onclick={() => conducting.takeOver()}>
+        Lead instead of {conductorName}
+      </button>
+    {/if}
+  {:else if !isWall}
+    <button class="quiet leave" type="button" onclick={actions.leave}>Leave</button>
+  {/if}
+{/snippet}
+
+{#if !lessons.isOn && printer.order}
+  {#await import('#features/printer/ui/PrinterRoom.svelte') then { default: PrinterRoom }}
+    <PrinterRoom {session} {printer} orders={actions} {isWall} {corner} {notes} tools={foot} />
+  {:catch}{@render notLoaded()}{/await}
+{:else if !lessons.isOn}
+  <Wall {view} {corner} {notes} {foot}>{@render live()}</Wall>
+{:else if lesson && workshop}
+  <LessonSlide
+    view={lesson}
+    actions={lessons}
+    room={{ conductorName, isConductor, isWall, self, onShowAll }}
+    live={header.epoch === lesson.epoch && lesson.epoch > 0 ? live : null}
+    scenario={isWall || header.facilitator ? scenario : undefined}
+    {corner}
+    {notes}
+    {foot}
+  />
+{:else if workshop && !workshop.run}
+  <WorkshopSummary {screen} {workshop} {isWall} {notes} {foot} />
+{:else}
+  <main>
+    <PeopleButton />
+    {@render notes()}
+    <p class="entering" role="status">
+      {workshop
+        ? 'This page does not know the lesson of this room. Reload it.'
+        : 'Joining the lesson…'}
+    </p>
+  </main>
+{/if}
+
+<!-- It would cover the picture of a result. -->
+{#if lesson && !lesson.isHidden && !['setup', 'result'].includes(lesson.phase) && !isWall}
+  <YouLead seats={view.seats} quorum={header.quorum} />
+{/if}
+<RoomSheets {sheet} {view} seats={picture.seats} {actions} onClose={() => (sheet = null)} />
+
+<style>
+  .code,
+  .leave {
+    margin-left: auto;
+  }
+
+  .code {
+    font-size: 0.8em;
+  }
+</style>

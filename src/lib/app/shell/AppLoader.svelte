@@ -1,0 +1,53 @@
+<script lang="ts">
+  import '#ui/base/kit/styles/index.css';
+  import { onMount, type Snippet } from 'svelte';
+  import { afterNavigate, goto } from '$app/navigation';
+  import { page } from '$app/state';
+  import { upgrade } from '#ui/base/upgrade/upgrade.svelte.ts';
+  import type { App } from './app.svelte.ts';
+  import { setOpening } from './context.ts';
+
+  /** Loads the app for all pages. All but a screen that watches a room are drawn before it is there. */
+  const { children }: { children: Snippet } = $props();
+  let app = $state.raw<App | null>(null);
+
+  const isRoom = (route: string | null | undefined): boolean =>
+    route === '/r/[code]' || route === '/watch/[code]';
+
+  async function open(): Promise<App> {
+    const { App } = await import('./app.svelte.ts');
+    const { onOwnMachine } = await import('#ui/base/addresses/addresses.ts');
+    const { browserPage } = await import('#runtime/platform/browser.ts');
+    const opened = new App(browserPage, () => import('./member-page.ts'));
+    opened.onStanding = (standing) => upgrade.stand(standing);
+    opened.onEntered = (code, hash) => {
+      if (page.params.code !== code) void goto(hash);
+    };
+    const learning = opened.rendezvous.learn();
+    // A page opened as localhost must ask the server for an address that others can open.
+    if (onOwnMachine(location.href)) await learning;
+    // For tests, and for people who look at it in the browser's console.
+    Object.assign(globalThis, { synod: opened });
+    return (app = opened);
+  }
+
+  const opened = new Promise<App>((resolve) => {
+    // In a separate task, so that the first screen is shown before anything else is loaded.
+    onMount(() => void setTimeout(() => void open().then(resolve)));
+  });
+  setOpening({
+    get app() {
+      return app;
+    },
+    opened,
+  });
+
+  // No replica runs on behind a page that does not show its room.
+  afterNavigate(({ from, to }) => {
+    if (isRoom(from?.route.id) && !isRoom(to?.route.id)) void app?.goHome();
+  });
+</script>
+
+{#if app || page.route.id !== '/watch/[code]'}
+  {@render children()}
+{/if}

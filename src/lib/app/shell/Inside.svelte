@@ -1,0 +1,52 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { goto } from '$app/navigation';
+  import { page } from '$app/state';
+  import { deviceUrl, inviteUrl, withoutDeviceCode } from '#ui/base/addresses/addresses.ts';
+  import { invitationToHall } from '#ui/base/addresses/room-name.ts';
+  import HallPage from '#features/workshop/ui/hall/HallPage.svelte';
+  import Title from '#ui/base/site/Title.svelte';
+  import { getApp } from './context.ts';
+
+  /** What a tab shows inside a room: the screen of a member, or the hall. Outside a room it shows nothing. */
+  interface Props {
+    /** Opened by a link to watch. */
+    readonly watching?: boolean;
+  }
+  const { watching = false }: Props = $props();
+  const app = getApp();
+  const { place, screen, memberCode } = $derived(app);
+  const onLeave = () => void goto('#/rooms');
+
+  /** The address keeps the code until this device is a member, and can pair. */
+  function onDeviceCode(code: string): void {
+    void goto(deviceUrl(withoutDeviceCode(page.url.hash), code), { replaceState: true });
+  }
+</script>
+
+{#if place.at === 'room' && screen && memberCode}
+  {@const mayWipe = !watching && app.screens.chosen === 0}
+  <memberCode.RoomPage
+    {screen}
+    {watching}
+    {onLeave}
+    onWipe={mayWipe ? () => void app.wipe() : null}
+  />
+{:else if place.at === 'hall'}
+  <HallPage
+    visit={place.visit}
+    inviteUrl={invitationToHall(inviteUrl(app.platform, place.visit, null))}
+    signaling={app.signaling}
+    isWall={watching}
+    onHandRaised={() => untrack(() => void app.loadMembers())}
+    {onDeviceCode}
+    {onLeave}
+  />
+{:else if place.at === 'moving'}
+  <Title title="Entering the room" />
+  <p class="entering" role="status">
+    {place.to === 'hall'
+      ? 'Going back to the hall…'
+      : 'You leave the hall. This device connects to the others…'}
+  </p>
+{/if}

@@ -1,0 +1,61 @@
+/** The places of a tab: outside any room (`home`), in a room, or a page about a problem. */
+import type { SignalingError } from '#signaling/rules/messages.ts';
+import type { HallVisit } from '#runtime/room/entry/hall-entry.ts';
+import type { SeatOutcome } from '#runtime/room/seats/seats.ts';
+import { refusesDisk } from '#runtime/tab/storage/disk-trial.ts';
+import { siteVersion } from '#runtime/version/version.ts';
+import { noData, type NoticeKind } from '#ui/base/kit/words/notices.ts';
+import type { Platform } from '#runtime/platform/platform.ts';
+
+/** Problems that have a full page. */
+export type PageProblem = Exclude<NoticeKind, 'ended' | 'noRun'>;
+
+export type TabPlace =
+  | { readonly at: 'home' }
+  /** Asks for a name before entering room `code`. */
+  | { readonly at: 'name'; readonly code: string }
+  | { readonly at: 'entering' }
+  | { readonly at: 'room'; readonly code: string }
+  | { readonly at: 'hall'; readonly visit: HallVisit }
+  /** Between the hall and the members of a room. */
+  | { readonly at: 'moving'; readonly to: 'hall' | 'members' }
+  | { readonly at: 'trouble'; readonly trouble: PageProblem; readonly detail: string };
+
+/** Refusals of the signaling server that have a page of their own. The others are shown in the server's words. */
+const troubles: Partial<Record<SignalingError, PageProblem>> = {
+  'no-such-room': 'unknownRoom',
+  'too-many-codes': 'tooManyCodes',
+  'ambiguous-code': 'ambiguousCode',
+  'room-full': 'roomFull',
+  'room-locked': 'roomLocked',
+  'name-taken': 'nameTaken',
+  removed: 'removed',
+};
+
+/** The page for a refusal of the signaling server. `why`: the server's words. */
+export async function troubleOfRefusal(
+  error: SignalingError,
+  why: string,
+): Promise<[trouble: PageProblem, detail: string]> {
+  if (error === 'other-version') {
+    return [(await siteVersion()) === 'other' ? 'oldTab' : 'otherVersion', ''];
+  }
+  const known = troubles[error];
+  return known ? [known, ''] : ['problem', why];
+}
+
+/** Why this browser cannot enter a room; empty if it can. */
+export async function whyNoSeats(platform: Platform): Promise<string> {
+  return (await refusesDisk(platform)) ? `${noData.title}. ${noData.remedy}` : '';
+}
+
+/** The page for a seat that could not be opened. */
+export async function troubleOfSeat(
+  platform: Platform,
+  { why, error }: Extract<SeatOutcome, { ok: false }>,
+): Promise<[trouble: PageProblem, detail: string]> {
+  if (why === 'held') return ['duplicatedTab', ''];
+  if (why === 'lost') return ['lostStorage', error];
+  // If the browser stores nothing, no other advice would help.
+  return [(await refusesDisk(platform)) ? 'noStorage' : 'problem', error];
+}

@@ -1,0 +1,61 @@
+/** The screens of all members in this tab: its owner and its bots. */
+import type { Visit } from '#runtime/room/entry/room-entry.ts';
+import type { RoomScreen } from '#app/room/room-screen.svelte.ts';
+import type { SignalingView } from '#ui/cluster/status/signaling.ts';
+
+export class TabScreens {
+  all = $state.raw<readonly RoomScreen[]>([]);
+  /** The index of the visible screen. */
+  chosen = $state(0);
+  #signaling: SignalingView = { state: 'none', text: '' };
+  #storage = '';
+
+  /** The visible screen. */
+  get shown(): RoomScreen | null {
+    return this.all[this.chosen] ?? null;
+  }
+
+  /** Makes the screens match `visits`. Existing screens stay, and so does the choice of the visible one. */
+  hold(visits: readonly Visit[], open: (visit: Visit) => RoomScreen): void {
+    const before = this.all;
+    const shown = this.shown?.session;
+    this.all = visits.map((visit) => {
+      const known = before.find(({ session }) => session === visit.session);
+      return known ?? this.#informed(open(visit));
+    });
+    for (const screen of before) if (!this.all.includes(screen)) screen.close();
+    this.choose(
+      Math.max(
+        0,
+        visits.findIndex(({ session }) => session === shown),
+      ),
+    );
+  }
+
+  close(): void {
+    for (const screen of this.all) screen.close();
+    this.all = [];
+    this.chosen = 0;
+  }
+
+  choose(index: number): void {
+    this.chosen = index;
+    for (const [i, screen] of this.all.entries()) screen.show(i === index);
+  }
+
+  setSignaling(signaling: SignalingView): void {
+    this.#signaling = signaling;
+    for (const screen of this.all) screen.setSignaling(signaling);
+  }
+
+  setStorage(storage: string): void {
+    this.#storage = storage;
+    for (const screen of this.all) screen.setStorage(storage);
+  }
+
+  #informed(screen: RoomScreen): RoomScreen {
+    screen.setSignaling(this.#signaling);
+    screen.setStorage(this.#storage);
+    return screen;
+  }
+}

@@ -1,0 +1,82 @@
+/**
+ * Bundles the way into a room as a few large files. By itself, the bundler makes a file for each set of pages that
+ * share some code: a guest then asks for more than a hundred, most of them smaller than a kilobyte.
+ */
+import { resolve } from 'node:path';
+import { normalizePath, type Plugin } from 'vite';
+
+const page = (route: string): string => `src/routes/${route}/+page.svelte`;
+
+/**
+ * A part has the code on the way into a room that its roots import, except what an earlier part has. The parts `small`
+ * and `protocols` exist so that their pages need not wait for the app.
+ */
+const parts = {
+  first: [
+    'src/routes/+layout.svelte',
+    'src/routes/+error.svelte',
+    'src/lib/app/shell/HomePage.svelte',
+    'src/lib/app/shell/JoinPage.svelte',
+    'src/lib/app/shell/RoomsPage.svelte',
+  ],
+  small: ['generals', 'preflight'].map(page),
+  protocols: [
+    'learn',
+    'protocols',
+    'protocols/[name]',
+    'scenarios',
+    'network',
+    'compare/[...choice]',
+  ].map(page),
+  app: ['src/lib/app/shell/app.svelte.ts'],
+  hall: ['src/lib/app/shell/Arrival.svelte'],
+  room: ['src/lib/app/shell/member-page.ts'],
+};
+const wayRoots = [...parts.first, ...parts.app, ...parts.hall, ...parts.room];
+/** `common` is the hall's share of `protocols`: a guest in the hall must not load the protocols for it. */
+const partNames = ['first', 'small', 'common', 'protocols', 'app', 'hall', 'room'];
+
+/** `embed.html` must load neither the router nor the code of rooms, so its share of each part is a file of its own. */
+const embedRoots = ['src/lib/app/embed/main.ts'];
+
+/** The modules at the paths `roots`, and all that they lead to. */
+function reachedFrom(roots: readonly string[], next: (id: string) => string[]): Set<string> {
+  const reached = new Set(roots.map((path) => normalizePath(resolve(path))));
+  for (const id of reached) for (const other of next(id)) reached.add(other);
+  return reached;
+}
+
+export function partsPlugin(): Plugin {
+  const modulesOf = new Map<string, Set<string>>();
+  let embedded = new Set<string>();
+  // A module goes to the first group that wants it.
+  const groups = partNames.flatMap((name) => {
+    const isInPart = (id: string): boolean => modulesOf.get(name)?.has(id) ?? false;
+    return [
+      { name: `${name}-embedded`, test: (id: string) => isInPart(id) && embedded.has(id) },
+      { name, test: isInPart },
+    ];
+  });
+  return {
+    name: 'synod-parts',
+    apply: 'build',
+    applyToEnvironment: ({ name }) => name === 'client',
+    buildEnd(error) {
+      if (error) return;
+      const infoOf = (id: string) => this.getModuleInfo(id) ?? this.error(`The page has no ${id}.`);
+      const atOnce = (id: string) => infoOf(id).importedIds;
+      const atAnyTime = (id: string) => [...atOnce(id), ...infoOf(id).dynamicallyImportedIds];
+      const way = reachedFrom(wayRoots, atOnce);
+      for (const [name, roots] of Object.entries(parts)) {
+        const modules = [...reachedFrom(roots, atOnce)].filter((id) => way.has(id));
+        modulesOf.set(name, new Set(modules));
+      }
+      const inHall = [...(modulesOf.get('protocols') ?? [])].filter((id) =>
+        modulesOf.get('hall')?.has(id),
+      );
+      modulesOf.set('common', new Set(inHall));
+      embedded = reachedFrom(embedRoots, atAnyTime);
+    },
+    outputOptions: (options) => ({ ...options, codeSplitting: { groups } }),
+  };
+}

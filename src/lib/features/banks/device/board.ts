@@ -1,0 +1,42 @@
+/** The board is what the hub knows, and what every screen shows. */
+import { openingBalance } from '#features/banks/program/texts.ts';
+import { rounds } from './game.ts';
+import type { Board, ShownTransfer } from './messages.ts';
+
+export const openingBoard = (accounts: number): Board => ({
+  clusters: [null, null],
+  accounts: Array.from({ length: accounts }, () => ({
+    balance: openingBalance,
+    hold: null,
+    isHere: false,
+  })),
+  range: [openingBalance * accounts, openingBalance * accounts],
+  audits: { sum: null, count: 0, wrong: 0, runningMs: 0 },
+  transfers: [],
+  votes: Array.from({ length: rounds }, () => [0, 0, 0]),
+  conditions: ['sound', 'sound'],
+});
+
+/** A damaged account counts as empty. */
+export const totalOf = (balances: readonly (number | null)[]): number =>
+  balances.reduce<number>((sum, balance) => sum + (balance ?? 0), 0);
+
+export type PaidTransfer = ShownTransfer & Readonly<Record<'answeredAt' | 'timestamp', number>>;
+
+/** In the order of their answers. */
+export const paidOf = ({ transfers }: Board): PaidTransfer[] =>
+  transfers
+    .filter((one): one is PaidTransfer => one.state === 'paid')
+    .filter(({ answeredAt, timestamp }) => answeredAt !== null && timestamp !== null)
+    .sort((a, b) => a.answeredAt - b.answeredAt);
+
+type Timed = Pick<PaidTransfer, 'beganAt' | 'answeredAt' | 'timestamp'>;
+
+/** The pairs that break SHI5: the second began after the first was answered, and its timestamp is not higher. */
+export const crossingsOf = <T extends Timed>(paid: readonly T[]): (readonly [T, T])[] =>
+  paid.flatMap((first) =>
+    paid
+      .filter((second) => second !== first && second.beganAt > first.answeredAt)
+      .filter((second) => second.timestamp <= first.timestamp)
+      .map((second) => [first, second] as const),
+  );

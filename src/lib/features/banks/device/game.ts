@@ -1,0 +1,124 @@
+/** The three rounds, scene by scene. `features/banks/ui/rounds.ts` has their words. */
+import type { BankSwitches, BankGame } from './messages.ts';
+
+/** Every payment of the game. */
+export const amount = 10;
+export const rounds = 3;
+
+/** The largest offset of a clock that keeps its promise, in ε. The rest of ε is for the error of measuring. */
+export const honestSkew = 0.8;
+
+/** A payment that a scene asks for. `payer` and `payee` are places in the cast. */
+export interface Cue {
+  readonly payer: number;
+  readonly payee: number;
+  /** The offset of the payer's clock, in ε. */
+  readonly skew: number;
+  /** Whether the teller stops after both holds, and can only walk away. */
+  readonly walksAway: boolean;
+}
+
+export interface BankScene {
+  readonly name: string;
+  /** From 0; `null` after the rounds. */
+  readonly round: number | null;
+  readonly kind: 'question' | 'play' | 'verdict';
+  /** `null`: it keeps the accounts of the scene before. */
+  readonly switches: BankSwitches | null;
+  /** A person starts the first, and the second follows as soon as that has ended. Without cues, everybody may pay. */
+  readonly cues: readonly Cue[];
+}
+
+const sound: BankSwitches = { epsilonMs: 100, hasRecord: true, hasCommitWait: true };
+
+const walking: readonly Cue[] = [
+  { payer: 0, payee: 1, skew: 0, walksAway: true },
+  { payer: 2, payee: 1, skew: 0, walksAway: false },
+];
+/** With a common account, SH8 would put the timestamps in order. */
+const crossing: readonly Cue[] = [
+  { payer: 0, payee: 1, skew: honestSkew, walksAway: false },
+  { payer: 2, payee: 3, skew: -honestSkew, walksAway: false },
+];
+
+const question = <N extends string>(name: N, round: number) =>
+  ({ name, round, kind: 'question', switches: sound, cues: [] }) as const;
+const verdict = <N extends string>(name: N, round: number) =>
+  ({ name, round, kind: 'verdict', switches: null, cues: [] }) as const;
+const play = <N extends string>(
+  name: N,
+  round: number | null,
+  change: Partial<BankSwitches> = {},
+  cues: readonly Cue[] = [],
+) => ({ name, round, kind: 'play', switches: { ...sound, ...change }, cues }) as const;
+
+export const scenes = [
+  question('sumQuestion', 0),
+  play('everybodyPays', 0),
+  verdict('sumVerdict', 0),
+  question('walkQuestion', 1),
+  play('tellerAlone', 1, { hasRecord: false }, walking),
+  play('withRecord', 1, {}, walking),
+  verdict('walkVerdict', 1),
+  question('orderQuestion', 2),
+  play('noWait', 2, { epsilonMs: 5_000, hasCommitWait: false }, crossing),
+  play('longWait', 2, { epsilonMs: 5_000 }, crossing),
+  play('shortWait', 2, {}, crossing),
+  verdict('orderVerdict', 2),
+  play('free', null),
+] as const satisfies readonly BankScene[];
+
+export type SceneName = (typeof scenes)[number]['name'];
+
+export const sceneIn = ({ scene }: BankGame): BankScene & { readonly name: SceneName } =>
+  scenes[scene] ?? scenes[0];
+
+export const firstGame: BankGame = {
+  scene: 0,
+  ledger: 1,
+  switches: sound,
+  cast: [0, 1, 2, 3],
+  isAutomatic: false,
+};
+
+/** The cues that the present accounts were opened for. A verdict still shows the scene before it. */
+export const ledgerCuesOf = ({ scene }: BankGame): readonly Cue[] =>
+  scenes.slice(0, scene + 1).findLast(({ switches }) => switches)?.cues ?? [];
+
+/** The next people from the account `from` on. The two payers are here if possible. */
+function castFrom(from: number, isHere: readonly boolean[]): BankGame['cast'] {
+  const numbers = isHere.map((_, i) => (from + i) % isHere.length);
+  const [first = 0, second = 1, third = 2, fourth = 3] = [
+    ...numbers.filter((number) => isHere[number]),
+    ...numbers.filter((number) => !isHere[number]),
+  ];
+  return isHere[third] || !isHere[second]
+    ? [first, second, third, fourth]
+    : [first, third, second, fourth];
+}
+
+/**
+ * The game at the start of the scene with this place, also if it is the present one.
+ *
+ * @param isHere by account
+ */
+export function atScene(game: BankGame, scene: number, isHere: readonly boolean[]): BankGame {
+  const switches = scenes[scene]?.switches;
+  if (!switches) return { ...game, scene, isAutomatic: false };
+  const cast = castFrom(game.cast[0], isHere);
+  return { scene, ledger: game.ledger + 1, switches, cast, isAutomatic: false };
+}
+
+/** The same scene with fresh accounts and the next people. So a payer who is gone, or does not press, stops nobody. */
+export const recast = (game: BankGame, isHere: readonly boolean[]): BankGame => ({
+  ...game,
+  ledger: game.ledger + 1,
+  cast: castFrom(game.cast[0] + 1, isHere),
+});
+
+/** A hold of the old rules must not meet a helper of the new ones, so the accounts begin anew. */
+export const switched = (game: BankGame, change: Partial<BankSwitches>): BankGame => ({
+  ...game,
+  ledger: game.ledger + 1,
+  switches: { ...game.switches, ...change },
+});

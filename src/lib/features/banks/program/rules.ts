@@ -1,0 +1,53 @@
+/** The rules on which the safety of transfers and audits rests. Corbett et al., *Spanner*, 2012, §3 and §4.1. */
+import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import type { ProgramCommand } from '#protocols/shared/programs/program.ts';
+import {
+  newestOf,
+  openText,
+  recordText,
+  type Account,
+  type Decision,
+  type TransferRecord,
+} from './texts.ts';
+
+/** A reading of a clock, in whole ms. The clock promises that the room's time lies inside (SH14). */
+export interface Interval {
+  readonly earliest: number;
+  readonly latest: number;
+}
+
+export interface BankRules {
+  /** SH8. `readings`: the teller's clock at its start, and after both holds were confirmed. */
+  timestampFor(
+    readings: { readonly atStart: Interval; readonly afterHolds: Interval },
+    held: readonly Account[],
+  ): number;
+  /** SH9. Whether the teller may decide a commit at `timestamp`. */
+  mayCommit(clock: Interval, timestamp: number): boolean;
+  /** SH10. The one command that decides a transfer. */
+  decisionCommand(key: string, wanted: Decision): ProgramCommand;
+  /** SH4, SH10. The decision that counts, given what that command left in the record; `null`: there is none. */
+  standingDecision(found: TransferRecord | null, wanted: Decision): Decision | null;
+  /** SH12. How long a helper watches an open record. Safety does not depend on it. */
+  patience(epsilonMs: number): Ticks;
+  /** SH16. Whether an audit at `timestamp` may begin to read. */
+  mayAudit(clock: Interval, timestamp: number): boolean;
+  /** SH17. Whether the hold on `account` may still become a version at or below `timestamp`. */
+  isUncertain(account: Account, timestamp: number): boolean;
+}
+
+export const bankRules: BankRules = {
+  timestampFor: ({ afterHolds }, held) =>
+    Math.max(afterHolds.latest, ...held.map((account) => newestOf(account)[0] + 1)),
+  mayCommit: ({ earliest }, timestamp) => earliest > timestamp,
+  decisionCommand: (key, wanted) => ({
+    op: 'cas',
+    key,
+    expected: openText,
+    value: recordText(wanted),
+  }),
+  standingDecision: (found) => (found?.state === 'open' ? null : found),
+  patience: (epsilonMs) => 2 * epsilonMs + 10_000,
+  mayAudit: ({ earliest }, timestamp) => earliest > timestamp,
+  isUncertain: (account, timestamp) => account.hold !== null && newestOf(account)[0] < timestamp,
+};

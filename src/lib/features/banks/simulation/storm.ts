@@ -1,0 +1,180 @@
+/**
+ * One seed of two banks under all faults: those of `npm run simulate` in each cluster, with its liars and tactics and with
+ * bad disks; a way that loses, delays and copies messages; tellers that stall and walk away; phones that reload; and
+ * clocks that jump between both ends of their promise. Afterwards it heals all.
+ */
+import type { Violation } from '#protocols/shared/checking/checker.ts';
+import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
+import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import { bankRules } from '#features/banks/program/rules.ts';
+import type { BankBug } from '#features/banks/program/testing/bugs.ts';
+import { banks, type Bank } from '#features/banks/program/texts.ts';
+import { firstGame, honestSkew } from '#features/banks/device/game.ts';
+import type { Phone } from '#features/banks/device/phone.ts';
+import { faultsForPrograms } from '#runtime/simulator/faults/programs.ts';
+import { Random } from '#runtime/simulator/random.ts';
+import { playbackOfSeed } from '#runtime/simulator/run.ts';
+import { withoutFaults } from './banks.ts';
+import { CheckedBanks } from './checked.ts';
+import type { BankChecker } from './checker.ts';
+
+export interface BankStormOptions {
+  readonly harnesses: readonly [AnyHarness, AnyHarness];
+  /** Replicas of each bank. */
+  readonly nodes: number;
+  readonly seed: number;
+  /** Of both clusters together, before they are healed. */
+  readonly eventsMax: number;
+  readonly bug?: BankBug | null;
+}
+
+export interface BankStormOutcome {
+  /** The first of each invariant. */
+  readonly violations: readonly Violation[];
+  /** Before the healing. */
+  readonly events: number;
+  readonly counts: BankChecker['counts'];
+  /** Whether both banks recovered. Disks that are lost for good can leave one without a quorum. */
+  readonly isSettled: boolean;
+  readonly trustsClocks: boolean;
+}
+
+const accounts = 8;
+const lateTicksMax = 4_000;
+
+export const runBankStorm = (options: BankStormOptions): BankStormOutcome =>
+  new BankStorm(options).run();
+
+class BankStorm {
+  readonly #options: BankStormOptions;
+  readonly #random: Random;
+  readonly #checked: CheckedBanks;
+  readonly #audits = new Map<Phone, { readonly hasEnded: boolean }>();
+  readonly #patience: Ticks;
+  readonly #trustsClocks: boolean;
+  /** How far clocks are off, in ε. */
+  readonly #skew: number;
+  /** Of the messages of the way. */
+  readonly #lossPerMille: number;
+  /** Of people's actions: stalls of a teller, and its end. */
+  readonly #mishapsPerMille: number;
+  #isOver = false;
+
+  constructor(options: BankStormOptions) {
+    const { harnesses, nodes, seed, eventsMax, bug } = options;
+    const random = new Random(seed, 'bank storm');
+    this.#options = options;
+    this.#random = random;
+    const epsilonMs = random.pick([100, 1_000] as const);
+    // Mostly far too short, so that helpers and tellers race for the decision.
+    this.#patience = random.pick([200, 1_000, 3_000, bankRules.patience(epsilonMs)]);
+    this.#lossPerMille = random.pick([0, 5, 30]);
+    this.#mishapsPerMille = random.pick([0, 20, 100]);
+    this.#trustsClocks = bug ? true : random.chance(800);
+    const clusterOf = (bank: Bank) => {
+      const harness = harnesses[bank];
+      const faults = faultsForPrograms(harness, 2 * seed + bank);
+      // An offset of 10 s breaks the promise.
+      const tactics = faults.tactics.filter((one) => one !== 'clocks' || !this.#trustsClocks);
+      const told = { ...faults, tactics, nodes, eventsMax, clients: accounts / 2 };
+      return playbackOfSeed({ harness }, told);
+    };
+    this.#checked = new CheckedBanks([clusterOf(0), clusterOf(1)], {
+      accounts,
+      game: { ...firstGame, switches: { ...firstGame.switches, epsilonMs } },
+      rules: { ...(bug?.rules ?? bankRules), patience: () => this.#patience },
+      delaysOf: () => this.#delays(),
+      onProgress: ({ step, outcome }) => {
+        if (step === 'settle' && outcome === 'paid') this.#spreadTheWord();
+      },
+    });
+    this.#skew = bug?.skew ?? (this.#trustsClocks ? honestSkew : 3);
+    for (const phone of this.#checked.banks.phones) this.#setClock(phone);
+    this.#actLater();
+  }
+
+  run(): BankStormOutcome {
+    const checked = this.#checked;
+    const simulated = checked.banks;
+    const isDone = (): boolean =>
+      simulated.events >= this.#options.eventsMax || checked.clusterViolation !== null;
+    simulated.runUntil(isDone, Number.MAX_SAFE_INTEGER / 2);
+    const { events } = simulated;
+    this.#isOver = true;
+    for (const bank of banks) {
+      const simulation = simulated.simulationOf(bank);
+      simulated.clusters[bank] = withoutFaults(simulation);
+      for (const [machine, { self }] of simulation.machines.entries()) {
+        if (simulation.liars.has(self))
+          simulated.inject(bank, { type: 'turn', machine, behaviour: null });
+      }
+      simulated.inject(bank, { type: 'heal', core: [...simulation.machines.keys()] });
+    }
+    simulated.pass(lateTicksMax);
+    const isSettled = !checked.clusterViolation && checked.comeToRest();
+    const facts = { isSettled, trustsClocks: this.#trustsClocks };
+    return { ...facts, violations: checked.judge(facts), events, counts: checked.checker.counts };
+  }
+
+  #delays(): Ticks[] {
+    const random = this.#random;
+    if (this.#isOver) return [5];
+    if (random.chance(this.#lossPerMille)) return [];
+    const delay = 1 + random.exponential(random.chance(20) ? 500 : 5);
+    const late = random.chance(150) ? [random.between(1, lateTicksMax)] : [];
+    return [Math.min(delay, lateTicksMax), ...late];
+  }
+
+  #actLater(): void {
+    this.#checked.banks.after(this.#random.exponential(60), () => {
+      if (this.#isOver) return;
+      this.#act(this.#random.pick(this.#checked.banks.phones));
+      this.#actLater();
+    });
+  }
+
+  /** A payer says so, and others act at once. Only such pairs can show a wrong order. */
+  #spreadTheWord(): void {
+    const { banks: simulated } = this.#checked;
+    if (this.#isOver) return;
+    simulated.after(1, () => {
+      const phone = this.#random.pick(simulated.phones);
+      if (this.#random.chance(400)) this.#audit(phone);
+      else simulated.phones.forEach((one) => one.pay(this.#random.between(0, accounts - 1)));
+    });
+  }
+
+  #act(phone: Phone): void {
+    const random = this.#random;
+    if (random.chance(this.#mishapsPerMille)) {
+      if (random.chance(750)) this.#stall(phone);
+      else if (random.chance(500)) phone.walkAway();
+      else this.#reload(phone);
+    } else if (random.chance(30)) this.#setClock(phone);
+    else if (random.chance(60)) this.#audit(phone);
+    else phone.pay(random.between(0, accounts - 1));
+  }
+
+  #setClock(phone: Phone): void {
+    phone.skew = this.#random.pick([-this.#skew, this.#skew]);
+  }
+
+  #reload(phone: Phone): void {
+    const { banks: simulated } = this.#checked;
+    this.#setClock(simulated.reload(simulated.phones.indexOf(phone)));
+  }
+
+  #audit(phone: Phone): void {
+    const isFree = this.#audits.get(phone)?.hasEnded ?? true;
+    if (phone.isReady && isFree) this.#audits.set(phone, this.#checked.audit(phone));
+  }
+
+  /** The teller stops before one of its next commands, often for longer than a helper waits. */
+  #stall({ transfer }: Phone): void {
+    if (!transfer) return;
+    const random = this.#random;
+    transfer.runner.stopBefore(({ type }) => type === 'send' && random.chance(400));
+    const ticks = random.between(0, Math.min(3 * this.#patience, 15_000));
+    this.#checked.banks.after(ticks, () => transfer.runner.goOn());
+  }
+}

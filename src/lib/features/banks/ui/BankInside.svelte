@@ -1,0 +1,77 @@
+<script lang="ts">
+  import { banks, type Bank } from '#features/banks/program/texts.ts';
+  import { sceneIn } from '#features/banks/device/game.ts';
+  import Choice from '#ui/base/kit/Choice.svelte';
+  import type { BanksAlone } from './alone.svelte.ts';
+  import { bankNames } from './view.ts';
+
+  /** One of the two simulated clusters at a time. In free play, its leader can crash. */
+  interface Props {
+    readonly table: BanksAlone;
+  }
+  const { table }: Props = $props();
+
+  let bank = $state<Bank>(0);
+  const { replicas, lines } = $derived(table.insideOf(bank));
+  const isFree = $derived(sceneIn(table.view.game).round === null);
+</script>
+
+<section class="surface" aria-label="Inside a bank">
+  <div class="stack">
+    <div class="row wrap">
+      <h2>Inside</h2>
+      <Choice
+        label="Which bank"
+        options={bankNames}
+        chosen={bank}
+        onChoose={(i) => (bank = banks[i] ?? bank)}
+      />
+    </div>
+    <ul class="small" aria-label="Replicas">
+      {#each replicas as { isLeader, committed }, i (i)}
+        <li>
+          Replica {i + 1}{#if isLeader}, <strong>leader</strong>{/if}:
+          {#if committed === null}<span class="tone-fail">crashed</span>
+          {:else}<span class="soft number">committed up to {committed}</span>{/if}
+        </li>
+      {/each}
+    </ul>
+    {#if isFree}
+      <div class="wrap">
+        <button type="button" onclick={() => table.crashLeader(bank)}>Crash its leader</button>
+        <button type="button" onclick={() => table.heal()}>Restart all</button>
+      </div>
+    {/if}
+  </div>
+  <div class="stack tight">
+    <p class="soft small">The last writes in its log. The entries between them are mostly reads.</p>
+    <ul class="log small" aria-label="Last writes">
+      {#each lines as { index, text }, i (i)}
+        <li><span class="soft number">{index}</span> {text}</li>
+      {:else}<li>Nobody has written to these accounts yet.</li>{/each}
+    </ul>
+  </div>
+</section>
+
+<style>
+  section {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(20rem, 100%), 1fr));
+    gap: var(--s4);
+    align-items: start;
+    padding: var(--s4);
+  }
+
+  h2 {
+    font-size: var(--t-l);
+  }
+
+  .log {
+    min-height: 6lh;
+  }
+
+  .log span {
+    display: inline-block;
+    min-width: 2.5em;
+  }
+</style>

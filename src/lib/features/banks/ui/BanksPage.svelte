@@ -1,0 +1,30 @@
+<script lang="ts">
+  import { protocolNamed } from '#protocols/registry.ts';
+  import GamePage from '#ui/base/site/GamePage.svelte';
+  import { BanksAlone } from './alone.svelte.ts';
+  import AloneTable from './AloneTable.svelte';
+  import ProtocolChoices from './ProtocolChoices.svelte';
+  import type { Offered } from './view.ts';
+
+  let protocols = $state<[Offered, Offered]>(['raft', 'raft']);
+
+  async function open(first: Offered, second: Offered): Promise<BanksAlone> {
+    const loading = [protocolNamed(first).harness(), protocolNamed(second).harness()] as const;
+    return new BanksAlone(await Promise.all(loading), Math.floor(Math.random() * 2 ** 30));
+  }
+</script>
+
+<GamePage
+  title="Two banks"
+  lead="Each bank is its own cluster. Move money between them, as Spanner and CockroachDB do between shards."
+  game={open(protocols[0], protocols[1])}
+>
+  {#snippet table(game)}<AloneTable table={game} />{/snippet}
+  {#snippet choices()}<ProtocolChoices bind:chosen={protocols} />{/snippet}
+  {#snippet about()}
+    Both clusters are simulated in this page; another protocol starts the step again. In Spanner and
+    CockroachDB a server coordinates a transfer. Here the payer’s phone does, so that you can stop
+    it. To play with at least four others, <a href="#/rooms">start a room</a> and press
+    <em>Two banks</em> in its lobby.
+  {/snippet}
+</GamePage>

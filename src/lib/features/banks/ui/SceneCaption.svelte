@@ -1,0 +1,94 @@
+<script lang="ts">
+  import { sceneIn } from '#features/banks/device/game.ts';
+  import { count } from '#ui/base/kit/words/amounts.ts';
+  import Explained from '#ui/base/kit/glossary/Explained.svelte';
+  import { setSubject } from '#ui/base/kit/glossary/subject.ts';
+  import { bankDictionary } from './glossary.ts';
+  import { sceneWords } from './rounds.ts';
+  import { troubleOf, type BanksTable } from './view.ts';
+
+  /** The words of a scene: a question with its answers, what to do and what happens, or the verdict. */
+  interface Props {
+    readonly table: BanksTable;
+  }
+  const { table }: Props = $props();
+  setSubject(() => bankDictionary);
+
+  const { view } = $derived(table);
+  const { kind, round: place } = $derived(sceneIn(view.game));
+  const { round, text, result } = $derived(sceneWords(view));
+  const status = $derived(troubleOf(view) || result);
+  const own = $derived(view.phone?.votes[place ?? 0] ?? null);
+  const votes = $derived(view.board.votes[place ?? 0] ?? []);
+  const voted = $derived(votes.reduce((sum, some) => sum + some, 0));
+
+  const vote = (answer: number) => table.press((phone) => (phone.votes[place ?? 0] = answer));
+</script>
+
+<div class="stack tight">
+  {#if round && kind === 'verdict'}
+    <p class="strong">
+      {round.question}
+      {round.answers[round.right]}.
+      {#if own !== null}
+        <span class={own === round.right ? 'tone-ok' : 'tone-unknown'}>
+          {own === round.right ? 'You were right.' : `You said: “${round.answers[own]}”.`}
+        </span>
+      {:else if voted > 0}
+        <span class="soft">{votes[round.right]} of {voted} said so.</span>
+      {/if}
+    </p>
+  {/if}
+  <p class:strong={kind === 'question'}><Explained {text} /></p>
+  {#if round && kind === 'question'}
+    <div class="answers" role="group" aria-label="Your prediction">
+      {#each round.answers as answer, i (answer)}
+        {#if view.phone}
+          <button
+            type="button"
+            class:primary={own === i}
+            aria-pressed={own === i}
+            onclick={() => vote(i)}
+          >
+            {answer}
+          </button>
+        {:else}<p class="answer">{answer}</p>{/if}
+      {/each}
+    </div>
+    {#if !view.isAlone}<p class="soft">{count(voted, 'prediction')} so far.</p>{/if}
+  {/if}
+  <p class="strong" class:changing={kind === 'play'} role="status">{status}</p>
+</div>
+
+<style>
+  .strong {
+    font-weight: var(--semibold);
+  }
+
+  .answers {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(13em, 100%), 1fr));
+    gap: var(--s2);
+    margin-top: var(--s1);
+  }
+
+  button {
+    height: auto;
+    white-space: normal;
+  }
+
+  .answer {
+    align-content: center;
+    padding: 0.2em 0.6em;
+    text-align: center;
+    border: 1px solid var(--line-strong);
+    border-radius: var(--radius);
+  }
+
+  /* The buttons below must not move under a thumb. */
+  @media (--phone) {
+    .changing {
+      min-height: 3lh;
+    }
+  }
+</style>

@@ -1,0 +1,108 @@
+/** Two banks in two simulated clusters, for one person who leads the game and holds every phone. */
+import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
+import { quietWorld } from '#protocols/shared/checking/schedule.ts';
+import { banks, type Bank } from '#features/banks/program/texts.ts';
+import { atScene, firstGame, sceneIn, scenes } from '#features/banks/device/game.ts';
+import type { BankGame } from '#features/banks/device/messages.ts';
+import type { Phone } from '#features/banks/device/phone.ts';
+import { SimulatedBanks, withoutFaults } from '#features/banks/simulation/banks.ts';
+import { Simulation } from '#runtime/simulator/simulation.ts';
+import { tabNotes } from '#runtime/tab/storage/site-data.ts';
+import { aloneNames } from '#ui/screens/alone/scenarios.ts';
+import { BankLog } from './log.ts';
+import { phoneViewOf, type BanksTable, type BanksView } from './view.ts';
+
+const accounts = 4;
+/** Enough for PBFT. */
+const nodes = 4;
+/** By then each cluster has a leader. */
+const headStartTicks = 4_000;
+
+/** The scene outlasts a reload, and the choice of another protocol. */
+const sceneNote = 'synod-banks-scene';
+
+function keptGame(): BankGame {
+  const scene = scenes.findIndex(({ name }) => name === tabNotes.get(sceneNote));
+  return scene < 0 ? firstGame : atScene(firstGame, scene, Array(accounts).fill(true));
+}
+
+export class BanksAlone implements BanksTable {
+  #person = 0;
+  #game = keptGame();
+  #changes = $state(0);
+  readonly #banks: SimulatedBanks;
+  readonly #logs: readonly BankLog[];
+
+  constructor(harnesses: readonly [AnyHarness, AnyHarness], seed: number) {
+    const network = { ...quietWorld.network, delayMin: 20, delayMean: 5 };
+    const world = { ...quietWorld, nodes, clients: accounts / 2, pace: 'wifi', network } as const;
+    const clusterOf = (bank: Bank) => {
+      const options = { harness: harnesses[bank], world: { ...world, seed: seed + bank } };
+      return withoutFaults(new Simulation({ ...options, checkers: 'off' }));
+    };
+    this.#banks = new SimulatedBanks([clusterOf(0), clusterOf(1)], { accounts, game: this.#game });
+    this.#logs = banks.map((bank) => new BankLog(this.#banks.simulationOf(bank)));
+    for (const phone of this.#banks.phones.slice(1)) phone.isBot = true;
+    this.pass(headStartTicks);
+  }
+
+  get view(): BanksView {
+    void this.#changes;
+    return {
+      game: this.#game,
+      board: this.#banks.hub.board,
+      names: aloneNames.slice(0, accounts),
+      phone: phoneViewOf(this.#phone, this.#person, 0),
+      leads: true,
+      isAlone: true,
+      problem: '',
+    };
+  }
+
+  get #phone(): Phone {
+    return this.#banks.phones[this.#person] as Phone;
+  }
+
+  readonly press: BanksTable['press'] = (action) => {
+    action(this.#phone);
+    this.#changes++;
+  };
+
+  readonly lead: BanksTable['lead'] = (change: (game: BankGame) => BankGame) => {
+    this.#game = change(this.#game);
+    this.#banks.follow(this.#game);
+    tabNotes.set(sceneNote, sceneIn(this.#game).name);
+    if (sceneIn(this.#game).round !== null) {
+      this.#person = 0;
+      this.heal();
+    }
+    this.#changes++;
+  };
+
+  pass(ticks: number): void {
+    this.#banks.pass(ticks);
+    for (const log of this.#logs) log.collect();
+    this.#changes++;
+  }
+
+  insideOf(bank: Bank) {
+    const { game, names } = this.view;
+    const log = this.#logs[bank] as BankLog;
+    return { replicas: log.replicas, lines: log.lines(game.ledger, names) };
+  }
+
+  show(person: number): void {
+    this.#person = person;
+    this.#changes++;
+  }
+
+  crashLeader(bank: Bank): void {
+    const machine = this.#banks.simulationOf(bank).leader();
+    if (machine >= 0) this.#banks.inject(bank, { type: 'crash', machine, write: 'lost' });
+  }
+
+  heal(): void {
+    const core = Array.from({ length: nodes }, (_, machine) => machine);
+    for (const bank of banks) this.#banks.inject(bank, { type: 'heal', core });
+  }
+}

@@ -1,0 +1,211 @@
+/** What the screens of two banks show, alone and in a room, and its sentences. */
+import { seconds } from '#protocols/shared/contract/words.ts';
+import type { Outcome, TellerStep } from '#features/banks/program/teller.ts';
+import { banks, type Bank } from '#features/banks/program/texts.ts';
+import { crossingsOf, paidOf } from '#features/banks/device/board.ts';
+import { atScene, sceneIn, scenes } from '#features/banks/device/game.ts';
+import type { Board, BankGame, ShownTransfer } from '#features/banks/device/messages.ts';
+import type { OwnTransfer, Phone } from '#features/banks/device/phone.ts';
+import { count } from '#ui/base/kit/words/amounts.ts';
+import { shortList } from '#ui/base/kit/words/names.ts';
+
+/** The programs are the same under every protocol with a log. */
+export const offered = ['raft', 'zab', 'pbft'] as const;
+export type Offered = (typeof offered)[number];
+
+export const bankNames = ['River Bank', 'Hill Bank'] as const;
+
+export interface BanksView {
+  readonly game: BankGame;
+  readonly board: Board;
+  /** By account. */
+  readonly names: readonly string[];
+  /** `null` without an account. */
+  readonly phone: PhoneView | null;
+  /** Whether this person moves the game on. */
+  readonly leads: boolean;
+  readonly isAlone: boolean;
+  /** Empty if there is none. */
+  readonly problem: string;
+}
+
+export interface BanksTable {
+  readonly view: BanksView;
+  /** Does something with this person's phone. */
+  readonly press: (action: (phone: Phone) => void) => void;
+  readonly lead: (change: (game: BankGame) => BankGame) => void;
+}
+
+export const presenceOf = ({ accounts }: Board): boolean[] => accounts.map(({ isHere }) => isHere);
+
+/** Goes to the next or the last scene. A second press on a screen that is late does nothing. */
+export function turnScene({ view, lead }: BanksTable, way: 'next' | 'back'): void {
+  const from = view.game.scene;
+  const to = way === 'next' ? from + 1 : from - 1;
+  if (!scenes[to]) return;
+  lead((game) => (game.scene === from ? atScene(game, to, presenceOf(view.board)) : game));
+}
+
+/** @param deviceOffsetMs what the person has set in the controls of the device (CK1) */
+export function phoneViewOf(phone: Phone, self: number, deviceOffsetMs: number) {
+  const { transfer, clock, cue, mayPay, skew } = phone;
+  return {
+    self,
+    cue,
+    mayPay,
+    skew,
+    votes: [...phone.votes],
+    clock: { ...clock, offsetMs: clock.offsetMs + deviceOffsetMs },
+    transfer: transfer && transferViewOf(transfer),
+  };
+}
+export type PhoneView = ReturnType<typeof phoneViewOf>;
+
+function transferViewOf({ to, runner, progress, stoppedAt, beganAt, answeredAt }: OwnTransfer) {
+  return {
+    to,
+    step: (runner.isStopped ? stoppedAt : progress?.step) ?? 'record',
+    isStopped: runner.isStopped && !runner.hasEnded,
+    hasEnded: runner.hasEnded,
+    isBlocked: progress?.isBlocked ?? false,
+    outcome: progress?.outcome ?? null,
+    tookMs: answeredAt === null ? 0 : answeredAt - beganAt,
+  };
+}
+export type TransferView = ReturnType<typeof transferViewOf>;
+
+export const signed = (number: number): string => (number < 0 ? `−${-number}` : `+${number}`);
+
+const steps: readonly TellerStep[] = [
+  'record',
+  'firstHold',
+  'secondHold',
+  'wait',
+  'decide',
+  'settle',
+  'done',
+];
+const lampWords = ['hold 1', 'hold 2', 'wait', 'decide', 'settle'] as const;
+
+/** A transfer that was not paid lights no lamp at its end. */
+export function lampsOf(transfer: TransferView | null) {
+  const hasFailed = transfer?.outcome && !['paid', 'unknown'].includes(transfer.outcome);
+  const at = transfer && !hasFailed ? steps.indexOf(transfer.step) - 1 : -1;
+  const isWorking = transfer !== null && !transfer.isStopped && !transfer.hasEnded;
+  return lampWords.map((word, i) => ({
+    word,
+    state: i < at ? 'done' : i === at && isWorking ? 'under way' : 'not done',
+  }));
+}
+
+const stepWords: Readonly<Record<TellerStep, string>> = {
+  record: 'writes the record',
+  firstHold: 'holds the first account',
+  secondHold: 'holds the second account',
+  wait: 'takes a timestamp, and waits until it has passed',
+  decide: 'decides',
+  settle: 'settles both accounts',
+  done: 'is done',
+};
+
+const failureWords: Readonly<Record<Exclude<Outcome, 'paid'>, string>> = {
+  aborted: 'Not paid: your teller was too slow, and a helper aborted the transfer.',
+  tooLittle: 'Not paid: you have too little money.',
+  refused: 'Not paid: an account is damaged, or a bank is full.',
+  unknown: 'Your bank has not answered the decision. You may have paid, or not.',
+};
+
+export function transferSentence(transfer: TransferView, names: readonly string[]): string {
+  const { to, step, outcome, isStopped, hasEnded, isBlocked, tookMs } = transfer;
+  if (outcome === 'paid') return `You paid ${names[to]}. It took ${seconds(tookMs)}.`;
+  if (outcome) return failureWords[outcome];
+  if (hasEnded) return 'You walked away. Your teller is gone, and you got no answer.';
+  if (isStopped) return `Your teller has stopped. Next it ${stepWords[step]}.`;
+  if (isBlocked) return 'Your teller waits: another transfer holds an account.';
+  return `Your teller ${stepWords[step]}.`;
+}
+
+export function clockSentence({ offsetMs, epsilonMs, errorMs }: PhoneView['clock']): string {
+  const offset = Math.abs(offsetMs);
+  const how = offset === 0 ? 'right' : `${seconds(offset)} ${offsetMs < 0 ? 'behind' : 'ahead'}`;
+  const isKept = offset + errorMs <= epsilonMs;
+  return `Your clock is ${how}. It ${isKept ? 'keeps' : 'breaks'} its promise of ±\u00a0${seconds(epsilonMs)}.`;
+}
+
+export const transferStates: Readonly<Record<ShownTransfer['state'], string>> = {
+  running: 'under way',
+  blocked: 'waits for a hold',
+  paid: 'paid',
+  aborted: 'not paid',
+  left: 'teller is gone',
+};
+
+/** The first account of a bank has the bank's number. Its tab starts the cluster, and has the bots. */
+function bankTrouble({ board, names, isAlone }: BanksView, bank: Bank): string {
+  const name = bankNames[bank];
+  const isFirstGone = !board.accounts[bank]?.isHere;
+  if (board.conditions[bank] === 'emptied') {
+    return `${name} has started empty, so its accounts are lost. The step must start again.`;
+  }
+  if (board.clusters[bank] === null) return `Waiting for ${names[bank]}’s tab to open ${name}…`;
+  if (board.conditions[bank] === 'sound') return '';
+  const why =
+    isFirstGone && !isAlone
+      ? `${names[bank]} must come back: that tab has a replica, and the bots.`
+      : 'It needs a quorum of its replicas.';
+  return `${name} does not answer. ${why}`;
+}
+
+/** A payer who has not yet paid, and is not here. */
+function castTrouble({ game, board, names }: BanksView): string {
+  const missing = sceneIn(game)
+    .cues.map(({ payer }) => game.cast[payer] ?? 0)
+    .filter((payer) => !board.transfers.some(({ from }) => from === payer))
+    .find((payer) => !board.accounts[payer]?.isHere);
+  return missing === undefined
+    ? ''
+    : `${names[missing]} is not here. Other people can take this step.`;
+}
+
+/** Why the game does not go on; empty if it does. */
+export function troubleOf(view: BanksView): string {
+  if (view.problem) return view.problem;
+  // A screen that has just come has no board yet.
+  if (!presenceOf(view.board).includes(true)) return 'Waiting for the banks…';
+  const ofBanks = banks.map((bank) => bankTrouble(view, bank)).filter(Boolean);
+  return ofBanks.join(' ') || castTrouble(view);
+}
+
+export function sumsSentence({ range: [lowest, highest], audits }: Board): string {
+  const newest =
+    lowest === highest
+      ? `The newest balances have always added up to ${lowest} so far.`
+      : `The newest balances have added up to anything from ${lowest} to ${highest}.`;
+  return `${newest} ${count(audits.count, 'audit')}, ${audits.wrong} with a wrong sum.`;
+}
+
+export function holdsSentence({ accounts }: Board, names: readonly string[]): string {
+  const held = names.filter((_, number) => accounts[number]?.hold);
+  return held.length > 0 ? `Held now: ${shortList(held)}.` : 'No account is held.';
+}
+
+/** In round 2, the second payer can only pay after a helper has freed the payee's account. */
+export function helpSentence(board: Board, names: readonly string[]): string {
+  const [first, second] = board.transfers;
+  const hasHelped = first?.state === 'left' && second?.state === 'paid';
+  const help = hasHelped ? `A helper has aborted the transfer of ${names[first.from]}. ` : '';
+  return help + holdsSentence(board, names);
+}
+
+export function orderSentence(board: Board, names: readonly string[]): string {
+  const paid = paidOf(board);
+  const [first, second] = crossingsOf(paid).at(-1) ?? [];
+  if (first && second) {
+    const gap = seconds(first.timestamp - second.timestamp);
+    return `${names[second.from]} paid after ${names[first.from]}, but has a timestamp that is ${gap} earlier.`;
+  }
+  const last = paid.at(-1);
+  if (!last) return 'Nobody has paid yet.';
+  const took = `The last payment took ${seconds(last.answeredAt - last.beganAt)}.`;
+  return paid.length > 1 ? `The timestamps have the true order. ${took}` : took;
+}

@@ -1,0 +1,118 @@
+/**
+ * The rules of commits (§5.3, §5.4.2). A replica may commit only what the messages that it has received prove. So a wrong
+ * commit is found when it happens, and not only in the rare run that later loses the entry.
+ */
+import { majority, majorityReached } from '#protocols/shared/contract/quorum.ts';
+import {
+  perReplica,
+  received,
+  sentOf,
+  termAt,
+  type CheckedCall,
+  type ReportBreach,
+} from './call.ts';
+import type { LogChecks } from './log.ts';
+
+export class CommitChecks {
+  readonly #ids: readonly number[];
+  readonly #logs: LogChecks;
+  readonly #knownTo = perReplica(() => ({
+    /** It may commit up to this index, now or later, also after a crash. */
+    proven: 0,
+    /** The highest `leaderCommit` that it has heard. */
+    heard: 0,
+    /** By follower: the highest index that it has confirmed in the current term. */
+    confirmed: [] as number[],
+  }));
+
+  constructor(ids: readonly number[], logs: LogChecks) {
+    this.#ids = ids;
+    this.#logs = logs;
+  }
+
+  check(call: CheckedCall, report: ReportBreach): void {
+    this.#learn(call);
+    const { id, after } = call;
+    const { proven } = this.#knownTo(id);
+    for (const { index, command } of call.commits) {
+      const entry = after.log[index - 1];
+      if (!entry)
+        report('commits-in-order', `committed entry ${index}, which its log does not have.`);
+      else if (entry.command !== command) {
+        report(
+          'commits-in-order',
+          `committed another command at index ${index} than its log has there.`,
+        );
+      }
+    }
+    // The last entry shows the cause. An older one before it would make a wrong count look like Figure 8.
+    const last = call.commits.at(-1)?.index ?? 0;
+    if (last > proven) this.#blame(call, last, `committed entry ${last}`, report);
+    for (const { to, leaderCommit } of sentOf(call, 'Append')) {
+      if (leaderCommit > proven)
+        this.#blame(
+          call,
+          leaderCommit,
+          `told S${to} that entry ${leaderCommit} is committed`,
+          report,
+        );
+    }
+  }
+
+  #learn(call: CheckedCall): void {
+    const { id, before, after } = call;
+    const known = this.#knownTo(id);
+    if (after.term !== before.term) known.confirmed = [];
+    const append = received(call, 'Append');
+    if (append) known.heard = Math.max(known.heard, append.leaderCommit);
+    if (append || after.role === 'leader') {
+      const shared = this.#logs.sharedWithLeader(after.log, after.term);
+      known.proven = Math.max(known.proven, Math.min(known.heard, shared));
+    }
+    if (after.role !== 'leader') return;
+    const answer = received(call, 'Appended');
+    if (answer?.success) {
+      known.confirmed[answer.from] = Math.max(known.confirmed[answer.from] ?? 0, answer.matchIndex);
+    }
+    const indices = this.#confirmedIndices(call);
+    const onMajority = majorityReached(indices);
+    if (termAt(after.log, onMajority) === after.term)
+      known.proven = Math.max(known.proven, onMajority);
+    // §5.4.2 also allows an older entry that every replica has.
+    known.proven = Math.max(known.proven, Math.min(...indices));
+  }
+
+  #confirmedIndices({ id, after }: CheckedCall): number[] {
+    const { confirmed } = this.#knownTo(id);
+    return this.#ids.map((other) => (other === id ? after.log.length : (confirmed[other] ?? 0)));
+  }
+
+  #blame(call: CheckedCall, index: number, deed: string, report: ReportBreach): void {
+    const { role, term, log } = call.after;
+    if (role !== 'leader') {
+      const { heard } = this.#knownTo(call.id);
+      if (index > heard)
+        report(
+          'commit-after-leader',
+          `${deed}, but the highest leaderCommit that it has heard is ${heard}.`,
+        );
+      else
+        report(
+          'commit-verified',
+          `${deed}, but no Append has shown that its leader has the same entry.`,
+        );
+      return;
+    }
+    const copies = this.#confirmedIndices(call).filter((confirmed) => confirmed >= index).length;
+    const tally = `${copies} of ${this.#ids.length} replicas`;
+    if (copies < majority(this.#ids.length)) {
+      report(
+        'commit-on-majority',
+        `${deed}, but in term ${term} it has seen that entry on only ${tally}, itself included.`,
+      );
+    } else {
+      const old = `That entry is of term ${termAt(log, index)}, so a later leader can still replace it.`;
+      report('commit-own-term', `leads term ${term}, and ${deed} because ${tally} have it. ${old}`);
+    }
+  }
+}

@@ -1,0 +1,179 @@
+/**
+ * The rules of elections (§5.2, §5.4.1). One vote in a term and a real majority give one leader in a term, so that harm
+ * needs no check of its own.
+ */
+import { majority } from '#protocols/shared/contract/quorum.ts';
+import type { StageNumber } from '../run.ts';
+import {
+  hasBegunToLead,
+  hasGranted,
+  hasStood,
+  logEnd,
+  perReplica,
+  received,
+  sentOf,
+  termAt,
+  type CheckedCall,
+  type ReportBreach,
+} from './call.ts';
+import { hasIgnoredRequest } from './terms.ts';
+
+/** What one replica has done and heard in its current term. */
+class Ballot {
+  readonly term: number;
+  votedFor: number | null = null;
+  /** The other replicas whose vote has reached it. */
+  readonly voters = new Set<number>();
+  /** It has stood, and has not yet won, crashed, given up, or heard a leader. */
+  isStanding = false;
+  hasHeardLeader = false;
+  hasCrashed = false;
+  hasCrashedSinceVote = false;
+
+  constructor(term: number) {
+    this.term = term;
+  }
+}
+
+export class ElectionChecks {
+  readonly #ids: readonly number[];
+  readonly #stage: StageNumber;
+  readonly #ballotOf = perReplica(() => ({ ballot: new Ballot(0) }));
+  /** By term. */
+  readonly #leaders = new Map<number, number>();
+
+  constructor(ids: readonly number[], stage: StageNumber) {
+    this.#ids = ids;
+    this.#stage = stage;
+  }
+
+  check(call: CheckedCall, report: ReportBreach): void {
+    const kept = this.#ballotOf(call.id);
+    if (kept.ballot.term !== call.after.term) kept.ballot = new Ballot(call.after.term);
+    const { ballot } = kept;
+    if (call.input.type === 'restart') {
+      ballot.hasCrashed = true;
+      ballot.hasCrashedSinceVote = ballot.votedFor !== null;
+      ballot.isStanding = false;
+    }
+    this.#checkStanding(call, ballot, report);
+    this.#checkVoting(call, ballot, report);
+    this.#checkWinning(call, ballot, report);
+    this.#checkFollowing(call, ballot, report);
+  }
+
+  #checkStanding(call: CheckedCall, ballot: Ballot, report: ReportBreach): void {
+    const { id, input, before, after } = call;
+    const requests = sentOf(call, 'RequestVote');
+    if (hasStood(call)) {
+      ballot.votedFor = id;
+      ballot.isStanding = true;
+      const missed = this.#ids.find(
+        (other) => other !== id && !requests.some(({ to }) => to === other),
+      );
+      if (missed)
+        report(
+          'asks-all',
+          `stood for term ${after.term}, but did not ask S${missed} for its vote.`,
+        );
+    } else if (input.type === 'timer' && after.role !== before.role) {
+      ballot.isStanding = false;
+      if (after.role === 'candidate')
+        report('new-term', `stood for election, but stayed in term ${after.term}.`);
+    } else if (requests.length > 0 && before.role === 'follower' && after.term === 0) {
+      report('new-term', 'asked for votes, but stayed in term 0.');
+    }
+    if (requests.length > 0 && after.role === 'follower' && after.term > before.term) {
+      report('stands', 'asked for votes, but its status does not say that it is a candidate.');
+    }
+    const lastTerm = termAt(after.log, after.log.length);
+    for (const { lastLogIndex, lastLogTerm } of requests) {
+      if (lastLogIndex === after.log.length && lastLogTerm === lastTerm) continue;
+      const said = `lastLogIndex ${lastLogIndex} and lastLogTerm ${lastLogTerm}`;
+      report(
+        'true-request',
+        `asked for votes with ${said}, but its log ${logEnd(after.log.length, lastTerm)}.`,
+      );
+    }
+  }
+
+  #checkVoting(call: CheckedCall, ballot: Ballot, report: ReportBreach): void {
+    const { id, before } = call;
+    const request = received(call, 'RequestVote');
+    const hasVoted = ballot.votedFor !== null;
+    const isFree = !hasVoted && !ballot.hasHeardLeader && !ballot.hasCrashed;
+    for (const { to, granted } of sentOf(call, 'Vote')) {
+      if (!granted) continue;
+      if (to !== request?.from)
+        report('one-vote', `gave its vote to S${to}, which had not just asked for it.`);
+      ballot.votedFor ??= to;
+      if (ballot.votedFor === to) continue;
+      const first = ballot.votedFor === id ? 'itself' : `S${ballot.votedFor}`;
+      if (ballot.hasCrashedSinceVote) {
+        report(
+          'durable-vote',
+          `voted for ${first} in term ${ballot.term}, crashed, and voted for S${to} in the same term.`,
+        );
+      } else report('one-vote', `voted for ${first} and for S${to} in term ${ballot.term}.`);
+    }
+    if (!request || hasIgnoredRequest(call)) return;
+
+    const { from, term, lastLogIndex, lastLogTerm } = request;
+    const lastTerm = termAt(before.log, before.log.length);
+    const isBehind = (lastLogTerm - lastTerm || lastLogIndex - before.log.length) < 0;
+    const logs = () =>
+      `The log of S${from} ${logEnd(lastLogIndex, lastLogTerm)}, and its own ${logEnd(before.log.length, lastTerm)}.`;
+    if (hasGranted(call)) {
+      // To repeat a vote does no harm, even if the voter's log has grown since.
+      if (isBehind && !hasVoted)
+        report('up-to-date', `voted for S${from}, whose log is behind. ${logs()}`);
+      return;
+    }
+    const isLogEmpty = before.log.length === 0;
+    // A leader's no-op fills a log before stage 4 teaches how to compare logs.
+    if (!isFree || isBehind || (!isLogEmpty && this.#stage < 4)) return;
+    const refusal = `has not voted in term ${term}, but did not vote for S${from}.`;
+    report('grants-vote', isLogEmpty && lastLogIndex === 0 ? refusal : `${refusal} ${logs()}`);
+  }
+
+  #checkWinning(call: CheckedCall, ballot: Ballot, report: ReportBreach): void {
+    const vote = received(call, 'Vote');
+    if (vote?.granted) ballot.voters.add(vote.from);
+    const replicas = this.#ids.length;
+    const votes = ballot.voters.size + ((ballot.votedFor ?? call.id) === call.id ? 1 : 0);
+    const tally = `${votes} of ${replicas} votes`;
+    // In stage 1 all votes come at once, so nothing shows yet why it takes exactly a majority.
+    const isFirstStage = this.#stage === 1;
+    if (hasBegunToLead(call)) {
+      ballot.isStanding = false;
+      this.#leaders.set(ballot.term, call.id);
+      if (votes < (isFirstStage ? 2 : majority(replicas)))
+        report('real-majority', `leads term ${ballot.term} with only ${tally}.`);
+    }
+    if (ballot.isStanding && votes >= (isFirstStage ? replicas : majority(replicas))) {
+      report('wins', `has ${tally} in term ${ballot.term}, its own included, but does not lead.`);
+    }
+  }
+
+  #checkFollowing(call: CheckedCall, ballot: Ballot, report: ReportBreach): void {
+    const { input, before, after } = call;
+    const append = received(call, 'Append');
+    if (append) {
+      ballot.hasHeardLeader = true;
+      ballot.isStanding = false;
+      const got = `got an Append from S${append.from}, the leader of term ${append.term}`;
+      const hasRefused = sentOf(call, 'Appended').some(({ success }) => !success);
+      if (after.role !== 'follower') report('follows', `${got}, but is still a ${after.role}.`);
+      else if (after.leader !== append.from && !hasRefused) {
+        report('follows', `${got}, but its status does not name that leader.`);
+      }
+    }
+    const isNews = input.type === 'message' && after.leader !== before.leader;
+    if (isNews && after.leader !== null && after.leader !== this.#leaders.get(after.term)) {
+      report(
+        'follows',
+        `names S${after.leader} as its leader, which does not lead term ${after.term}.`,
+      );
+    }
+  }
+}

@@ -1,0 +1,260 @@
+/**
+ * Replicas that run students' files, and nothing that happens by itself: the caller decides each timer, message and crash.
+ * Each replica has its own clock, and its timers expire in their order and on time by that clock.
+ */
+import type { Json } from '#protocols/shared/contract/replica.ts';
+import { failureInWords, type FileFailure } from '#protocols/shared/contract/sandbox.ts';
+import type { FileStep, OpenFile, RunningFile } from '#protocols/own/calls.ts';
+import type { OwnMessage } from '#protocols/own/messages.ts';
+import { logIn } from '#protocols/own/records.ts';
+import { applyWrites } from '#runtime/host/storage.ts';
+import { Random } from '#runtime/simulator/random.ts';
+import { judgedTiming, longTimerMs, type CallInput, type Observed } from '../checks/call.ts';
+import { breach, RuleBroken, RuleMonitor } from '../checks/monitor.ts';
+import { runLimits, type JudgedRun } from '../run.ts';
+
+/** What a run plays with. */
+export interface JudgedFiles {
+  /** One file for all replicas, or several, which then take turns. */
+  readonly files: readonly OpenFile[];
+  readonly neighbour: OpenFile;
+  /** Called before each call of a file. */
+  readonly onCall: () => void;
+}
+
+/** A message that a replica has sent. */
+export interface Posted {
+  /** Its place among all messages of the run. */
+  readonly id: number;
+  readonly from: number;
+  readonly to: number;
+  readonly message: OwnMessage;
+  /** The index of the run's step that sent it; -1 for the start. */
+  readonly step: number;
+  arrivals: number;
+}
+
+/** A call of a file, before the checks see it. */
+export interface MadeCall {
+  readonly id: number;
+  readonly input: CallInput;
+  /** The message of `input`, as it was sent. */
+  readonly posted: Posted | null;
+  readonly step: FileStep;
+  readonly sent: readonly Posted[];
+  readonly timers: readonly { readonly name: string; readonly ms: number | null }[];
+}
+
+export interface JudgedTimer {
+  readonly name: string;
+  /** By the replica's clock. */
+  readonly due: number;
+  readonly isLong: boolean;
+}
+
+export class JudgedReplica {
+  readonly id: number;
+  readonly random: Random;
+  readonly records = new Map<string, Json>();
+  readonly timers = new Map<string, JudgedTimer>();
+  /** In ms. */
+  clock = 0;
+  /** Replaced only when something in it changes. So is its `log`. */
+  observed: Observed = { role: 'follower', term: 0, leader: null, log: [], committed: 0 };
+  life: RunningFile | null = null;
+
+  constructor(id: number, seed: number) {
+    this.id = id;
+    this.random = new Random(seed, `judge/replica/${id}`);
+  }
+
+  /** The timer that expires first. */
+  nextTimer(): JudgedTimer | null {
+    let next: JudgedTimer | null = null;
+    for (const timer of this.timers.values()) if (!next || timer.due < next.due) next = timer;
+    return next;
+  }
+}
+
+export const fileError = (failure: FileFailure, replica: number | null): RuleBroken =>
+  new RuleBroken({ rule: 'error', sentence: failureInWords(failure), replica, line: failure.line });
+
+/** Every method that calls a file or lets time pass can throw {@link RuleBroken}. */
+export class JudgedCluster {
+  readonly ids: readonly number[];
+  readonly replicas: readonly JudgedReplica[];
+  readonly posted: Posted[] = [];
+  /** The time that has passed at any replica, in ms. */
+  now = 0;
+  /** The index of the run's current step. */
+  step = -1;
+  readonly #judged: JudgedFiles;
+  readonly #run: Omit<JudgedRun, 'steps'>;
+  readonly #monitor: RuleMonitor;
+  readonly #watch: ((call: MadeCall) => void) | null;
+  #calls = 0;
+  #characters = 0;
+  #commands = 0;
+
+  /** @param watch hears each call, with the lines that ran */
+  constructor(
+    judged: JudgedFiles,
+    run: Omit<JudgedRun, 'steps'>,
+    watch: ((call: MadeCall) => void) | null,
+  ) {
+    this.ids = Array.from({ length: run.replicas }, (_, i) => i + 1);
+    this.replicas = this.ids.map((id) => new JudgedReplica(id, run.seed));
+    this.#judged = judged;
+    this.#run = run;
+    this.#monitor = new RuleMonitor(this.ids, run.stage);
+    this.#watch = watch;
+  }
+
+  replica(id: number): JudgedReplica {
+    return this.replicas[id - 1] as JudgedReplica;
+  }
+
+  /** Starts the file from its disk. If it is running, it crashes first. */
+  start(id: number): void {
+    const replica = this.replica(id);
+    const { files, neighbour } = this.#judged;
+    const isNeighbour = this.#run.neighbours?.includes(id) ?? false;
+    const open = isNeighbour
+      ? neighbour
+      : (files[(this.#run.seed + id) % files.length] as OpenFile);
+    const type = replica.life ? 'restart' : 'start';
+    replica.life?.close();
+    replica.timers.clear();
+    replica.life = open({
+      me: id,
+      others: this.ids.filter((other) => other !== id),
+      timing: judgedTiming,
+      seed: replica.random.next(),
+      records: replica.records,
+      // A film shows only lines of the student's file.
+      isTraced: this.#watch !== null && !isNeighbour,
+    });
+    this.#call(replica, { type }, null);
+  }
+
+  /** How long the replica's clock can run until a timer expires, or until it has been silent for too long. */
+  idleMs(id: number): number {
+    const replica = this.replica(id);
+    const due = Math.min(
+      replica.nextTimer()?.due ?? Infinity,
+      this.#monitor.timers.deadlineOf(id).at,
+    );
+    return due - replica.clock;
+  }
+
+  /** @param ms at most {@link idleMs} of each of `ids` */
+  pass(ids: readonly number[], ms: number): void {
+    this.now += ms;
+    for (const id of ids) this.replica(id).clock += ms;
+  }
+
+  /** Lets the next timer expire. {@link idleMs} must be 0. */
+  expire(id: number): void {
+    const replica = this.replica(id);
+    const deadline = this.#monitor.timers.deadlineOf(id);
+    if (deadline.at <= replica.clock) throw breach(deadline.rule, id, deadline.sentence());
+    const { name } = replica.nextTimer() as JudgedTimer;
+    this.#call(replica, { type: 'timer', name }, null);
+  }
+
+  deliver(posted: Posted, entriesMax = Infinity): void {
+    const { from, to, message: whole } = posted;
+    const isCut = whole.type === 'Append' && whole.entries.length > entriesMax;
+    const message = isCut ? { ...whole, entries: whole.entries.slice(0, entriesMax) } : whole;
+    posted.arrivals++;
+    this.#call(this.replica(to), { type: 'message', from, message }, posted);
+  }
+
+  /** Gives the replica a command that is new in this run, or the last one again. */
+  request(id: number, which: 'new' | 'last' = 'new'): void {
+    if (which === 'new') this.#commands++;
+    this.#call(this.replica(id), { type: 'request', command: `x = ${this.#commands}` }, null);
+  }
+
+  close(): void {
+    for (const { life } of this.replicas) life?.close();
+  }
+
+  #call(replica: JudgedReplica, input: CallInput, posted: Posted | null): void {
+    const { id, observed: before } = replica;
+    if (++this.#calls > runLimits.callsMax || this.#characters > runLimits.charactersMax) {
+      throw breach(
+        'storm',
+        null,
+        'The replicas send, write or set timers so much that the judge gives up this run.',
+      );
+    }
+    this.#judged.onCall();
+    const hadLongTimer = [...replica.timers.values()].some(({ isLong }) => isLong);
+    if (input.type === 'timer') replica.timers.delete(input.name);
+    const step = (replica.life as RunningFile).call(
+      input.type === 'restart' ? { type: 'start' } : input,
+    );
+    const { sent, timers, commits, hasRestartedTimer } = this.#perform(replica, step);
+    applyWrites(replica.records, step.writes);
+    // A film has a copy of the whole disk after each write.
+    const disk = step.writes.length > 0 ? [...replica.records.values()] : [];
+    this.#characters += JSON.stringify([step, disk]).length;
+    const committed = commits.at(-1)?.index ?? (input.type === 'restart' ? 0 : before.committed);
+    const log = step.changes.some(({ type }) => type === 'log')
+      ? logIn(replica.records)
+      : before.log;
+    const { role, term, leader } = step.failure ? before : step.status;
+    const isSame = role === before.role && term === before.term && leader === before.leader;
+    if (!isSame || log !== before.log || committed !== before.committed) {
+      replica.observed = { role, term, leader, log, committed };
+    }
+    this.#watch?.({ id, input, posted, step, sent, timers });
+    if (step.failure) throw fileError(step.failure, id);
+    const after = replica.observed;
+    this.#monitor.check({
+      id,
+      now: replica.clock,
+      input,
+      before,
+      after,
+      sent,
+      commits,
+      hasRestartedTimer,
+      hadLongTimer,
+    });
+  }
+
+  #perform(replica: JudgedReplica, { actions }: FileStep) {
+    const sent: Posted[] = [];
+    const timers: { name: string; ms: number | null }[] = [];
+    const longTimers = [...replica.timers.values()].filter(({ isLong }) => isLong);
+    let hasRestartedTimer = false;
+    for (const action of actions) {
+      if (action.type === 'send') {
+        const { to, message } = action;
+        const posted = {
+          id: this.posted.length,
+          from: replica.id,
+          to,
+          message,
+          step: this.step,
+          arrivals: 0,
+        };
+        this.posted.push(posted);
+        sent.push(posted);
+      } else if (action.type === 'setTimer') {
+        const { name, min, max } = action;
+        const ms = replica.random.between(min, max);
+        hasRestartedTimer ||= longTimers.some((timer) => timer.name === name);
+        replica.timers.set(name, { name, due: replica.clock + ms, isLong: min >= longTimerMs });
+        timers.push({ name, ms });
+      } else if (action.type === 'cancelTimer') {
+        replica.timers.delete(action.name);
+        timers.push({ name: action.name, ms: null });
+      }
+    }
+    const commits = actions.filter((action) => action.type === 'commit');
+    return { sent, timers, commits, hasRestartedTimer };
+  }
+}

@@ -1,0 +1,279 @@
+<script lang="ts">
+  import { onDestroy, untrack } from 'svelte';
+  import { codeInLink, type LinkedCode } from '#features/own-code/judge/link.ts';
+  import { stageSchema, type StageNumber } from '#features/own-code/judge/run.ts';
+  import { Draft } from '#features/own-code/ui/editor/draft.svelte.ts';
+  import { sourceInFile } from '#features/own-code/ui/editor/files.ts';
+  import type { LineMark } from '#features/own-code/ui/editor/marks.ts';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import Header from '#ui/base/site/Header.svelte';
+  import Title from '#ui/base/site/Title.svelte';
+  import { skeletonOf } from './course/skeleton.ts';
+  import Task from './course/Task.svelte';
+  import FilePane from './FilePane.svelte';
+  import LinkSheet from './LinkSheet.svelte';
+  import NoRun from './NoRun.svelte';
+  import OutcomeBar from './OutcomeBar.svelte';
+  import { errorMarks } from './run/marks.ts';
+  import RunView from './run/RunView.svelte';
+  import StageBar from './StageBar.svelte';
+  import { FileTrial } from './trial.svelte.ts';
+
+  /** The page *Write code*. */
+  interface Props {
+    /** All that follows `#/code/` in the address. */
+    readonly letters: string;
+    /** The text is no longer the link's, so a reload must not open the link again. */
+    readonly onLeaveLink: () => void;
+  }
+  const { letters, onLeaveLink }: Props = $props();
+
+  const draft = new Draft('raft', skeletonOf(1));
+  const trial = new FileTrial(draft);
+  const firstOpen = stageSchema.options.find((each) => draft.standing(String(each)) === 'open');
+  let stage = $state<StageNumber>(firstOpen ?? 5);
+  let linkedSource = $state<string | null>(null);
+  /** Why a link or a file could not be opened. */
+  let refusal = $state('');
+  let stepShown = $state.raw<{ marks: LineMark[]; step: number } | null>(null);
+  let runToShare = $state.raw<LinkedCode | null>(null);
+  let main: HTMLElement;
+  let result: HTMLElement;
+  let task: Task;
+
+  const isStale = $derived(trial.source !== draft.source);
+  /** Marks follow their lines in the editor. So a key does not draw them anew, and those of an older text are not drawn. */
+  const marks = $derived.by((): LineMark[] => {
+    const source = untrack(() => draft.source);
+    const ofError = trial.source === source ? errorMarks(trial.failure) : [];
+    return trial.shown?.source === source ? (stepShown?.marks ?? []) : ofError;
+  });
+
+  function openLink() {
+    refusal = '';
+    linkedSource = null;
+    draft.endVisit();
+    if (letters === '') return;
+    try {
+      const linked = codeInLink(letters);
+      trial.reset(linked.run);
+      draft.visit(linked.source);
+      linkedSource = linked.source;
+      stage = linked.stage;
+    } catch (error) {
+      refusal = `This link cannot be opened. ${(error as Error).message}`;
+    }
+  }
+
+  async function openFile(file: File) {
+    try {
+      draft.replace(await sourceInFile(file), 'foreign');
+      trial.reset(trial.run);
+      refusal = '';
+    } catch (error) {
+      refusal = `This file cannot be opened. ${(error as Error).message}`;
+    }
+  }
+
+  function edit(source: string) {
+    draft.edit(source);
+    trial.onEdited();
+  }
+
+  function takeSkeleton(source: string) {
+    draft.replace(source, 'own');
+    trial.reset();
+  }
+
+  /** A check goes on, and a failure stays: somebody may only want to read another task. */
+  function choose(chosen: StageNumber) {
+    stage = chosen;
+    if (trial.outcome.type === 'checked' && !trial.failure) trial.reset();
+  }
+
+  /** The file does not have the steps of the next stage yet. */
+  function goOn(next: StageNumber) {
+    choose(next);
+    task.showSteps();
+  }
+
+  function check() {
+    void trial.check(stage);
+    // In one column, the result may be out of sight.
+    result.firstElementChild?.scrollIntoView({ block: 'nearest' });
+  }
+
+  $effect.pre(() => {
+    void letters;
+    untrack(openLink);
+  });
+  $effect(() => {
+    if (linkedSource !== null && draft.source !== linkedSource) untrack(onLeaveLink);
+  });
+  onDestroy(() => trial.reset());
+</script>
+
+<Title title={letters === '' ? 'Write a Raft' : 'A Raft from a link'} />
+
+<div class="page">
+  <Header section="code" isWide onSkip={() => main.focus()} />
+  <main tabindex="-1" bind:this={main}>
+    <div class="top stack">
+      <div class="row wrap loose">
+        <div class="name">
+          <h1>Write a Raft</h1>
+          <a class="small soft" href="#/code/lie">Or write your own lie</a>
+        </div>
+        <StageBar
+          chosen={stage}
+          {draft}
+          outcome={isStale ? { type: 'none' } : trial.outcome}
+          onChoose={choose}
+        />
+      </div>
+      {#if refusal !== ''}
+        <p class="refusal surface wash-fail" role="alert">{`${refusal} Your text is unchanged.`}</p>
+      {/if}
+    </div>
+
+    <div class="task surface">
+      <Task
+        bind:this={task}
+        {stage}
+        rule={trial.failure?.rule ?? null}
+        source={draft.source}
+        onEdit={edit}
+        onReplace={takeSkeleton}
+      />
+    </div>
+
+    <div class="file">
+      <FilePane
+        {draft}
+        {stage}
+        {marks}
+        step={stepShown?.step ?? null}
+        onEdit={edit}
+        onFile={openFile}
+        onCheck={check}
+      >
+        <button class="check primary" type="button" onclick={check}>
+          <Icon name="play" size={16} />Check
+        </button>
+        <a class="room button quiet" href="#/rooms?protocol=own" onclick={() => draft.keep()}>
+          <Icon name="groups" size={16} />Take it to a room
+        </a>
+      </FilePane>
+    </div>
+
+    <section class="result" aria-label="Result" bind:this={result}>
+      <OutcomeBar {trial} {isStale} {stage} onStage={goOn} />
+      {#if trial.shown}
+        {@const { film, source } = trial.shown}
+        <div class="run">
+          <RunView
+            {film}
+            onMarks={(ofStep, step) => (stepShown = { marks: ofStep, step })}
+            onLink={() => (runToShare = { source, stage: film.run.stage, run: film.run })}
+          />
+        </div>
+      {:else}
+        <NoRun />
+      {/if}
+    </section>
+  </main>
+</div>
+
+{#if runToShare}<LinkSheet code={runToShare} onClose={() => (runToShare = null)} />{/if}
+
+<style>
+  main {
+    display: grid;
+    grid-template: 'top' 'task' 'file' 'result' / minmax(0, 1fr);
+    gap: var(--s2) 10px;
+    padding: 10px var(--s3) var(--s3);
+    outline: none;
+  }
+
+  .top {
+    grid-area: top;
+  }
+
+  .name {
+    display: grid;
+    padding-inline: var(--s1) var(--s3);
+  }
+
+  h1 {
+    font-size: 1.25rem;
+  }
+
+  .refusal {
+    padding: var(--s2) var(--s3);
+  }
+
+  .task {
+    grid-area: task;
+    padding: 10px var(--s3);
+  }
+
+  .file {
+    grid-area: file;
+    height: max(20rem, 80svh);
+  }
+
+  .check {
+    min-width: 7rem;
+  }
+
+  .room {
+    margin-left: auto;
+    padding-inline: var(--s2);
+  }
+
+  .result {
+    display: flex;
+    flex-direction: column;
+    grid-area: result;
+    gap: var(--s2);
+  }
+
+  @media (--narrow) {
+    .name {
+      display: flex;
+      flex: 100%;
+      align-items: baseline;
+      justify-content: space-between;
+      padding: 0;
+    }
+  }
+
+  /* Two columns fill the window, and each part scrolls by itself. */
+  @media (min-width: 1000px) and (--not-phone) {
+    .page {
+      display: grid;
+      grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
+      height: 100dvh;
+    }
+
+    main {
+      grid-template:
+        'top top' auto
+        'file task' auto
+        'file result' 1fr / minmax(0, 1fr) minmax(564px, 1.15fr);
+    }
+
+    .file {
+      height: auto;
+      min-height: 0;
+    }
+
+    .run {
+      position: relative;
+      flex: 1;
+      min-height: 20rem;
+      contain: size;
+      overflow: auto;
+    }
+  }
+</style>

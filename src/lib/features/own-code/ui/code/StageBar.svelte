@@ -1,0 +1,97 @@
+<script lang="ts">
+  import { stageSchema, type StageNumber } from '#features/own-code/judge/run.ts';
+  import type { Draft } from '#features/own-code/ui/editor/draft.svelte.ts';
+  import { stageTexts } from './course/stages.ts';
+  import ToneMark from './ToneMark.svelte';
+  import type { TrialOutcome } from './trial.svelte.ts';
+  import { stageWords } from './words.ts';
+
+  /** The five stages, and how the text stands in each. Any of them can be chosen. */
+  interface Props {
+    readonly chosen: StageNumber;
+    readonly draft: Draft;
+    readonly outcome: TrialOutcome;
+    readonly onChoose: (stage: StageNumber) => void;
+  }
+  const { chosen, draft, outcome, onChoose }: Props = $props();
+</script>
+
+<ol aria-label="Stages">
+  {#each stageSchema.options as stage (stage)}
+    {@const { tone, text } = stageWords(stage, draft.standing(String(stage)), outcome)}
+    {@const isSoft = tone === 'plain' || tone === 'earlier'}
+    <li>
+      <button
+        type="button"
+        aria-current={stage === chosen ? 'step' : undefined}
+        onclick={() => onChoose(stage)}
+      >
+        <ToneMark {tone} />
+        <span class="words">
+          <span>{stage} <span class="long">{stageTexts[stage].title}</span></span>
+          <span class="long state number {isSoft ? 'soft' : `tone-${tone}`}">{text}</span>
+        </span>
+      </button>
+    </li>
+  {/each}
+</ol>
+
+<style>
+  ol {
+    display: grid;
+    flex: 1 1 20rem;
+    grid-auto-columns: minmax(0, 1fr);
+    grid-auto-flow: column;
+    gap: 6px;
+    container-type: inline-size;
+  }
+
+  button {
+    position: relative;
+    justify-content: start;
+    width: 100%;
+    height: 100%;
+    padding: 6px var(--s3);
+    font-size: var(--t-s);
+    line-height: 1.3;
+    text-align: left;
+    background: transparent;
+    border-radius: var(--radius-l);
+  }
+
+  button:not(:hover) {
+    border-color: var(--line);
+  }
+
+  button[aria-current] {
+    background: var(--raised);
+    border-color: var(--ink);
+  }
+
+  .words {
+    display: grid;
+    min-width: 0;
+  }
+
+  .state {
+    font-size: var(--t-xs);
+    font-weight: var(--regular);
+  }
+
+  /* The task below has the title, and a screen reader still gets all words. */
+  @container (max-width: 700px) {
+    button {
+      justify-content: center;
+      padding-inline: 0;
+      font-size: var(--t-m);
+    }
+
+    .long {
+      position: absolute;
+      width: 1px;
+      height: 1px;
+      overflow: hidden;
+      clip-path: inset(50%);
+    }
+  }
+</style>

@@ -1,0 +1,10 @@
+<script lang="ts">
+  import Explained from '#ui/base/kit/glossary/Explained.svelte';
+
+  /** A text whose parts in backticks are code. */
+  const { text }: { readonly text: string } = $props();
+</script>
+
+{#each text.split('`') as part, i (i)}
+  {#if i % 2 === 1}<code translate="no">{part}</code>{:else}<Explained text={part} />{/if}
+{/each}

@@ -1,0 +1,34 @@
+/** For each stage, a run to watch once a file has passed it. */
+import type { JudgedRun, RunStep, StageNumber } from '#features/own-code/judge/run.ts';
+
+const allWork: RunStep = { type: 'heal', among: [1, 2, 3], keepsMessages: true };
+
+/** S2 elects S1. */
+const election: RunStep[] = [
+  { type: 'wait', replica: 1 },
+  { type: 'deliver', from: 1, to: 2, kind: 'RequestVote', sentBy: 0 },
+  { type: 'deliver', from: 2, to: 1, kind: 'Vote', sentBy: 1 },
+];
+
+const steps: Readonly<Record<StageNumber, RunStep[]>> = {
+  1: [allWork],
+  // Two candidates stand in one term.
+  2: [{ type: 'wait', replica: 1 }, { type: 'wait', replica: 3 }, allWork],
+  3: [allWork],
+  // S1 is cut off with an entry that nobody else has, and comes back under a new leader.
+  4: [
+    ...election,
+    { type: 'request', replica: 1, count: 1 },
+    { type: 'heal', among: [2, 3] },
+    { type: 'heal', among: [1, 2, 3] },
+  ],
+  // The leader crashes after a commit.
+  5: [...election, allWork, { type: 'restart', replica: 1 }, allWork],
+};
+
+export const exampleRun = (stage: StageNumber): JudgedRun => ({
+  stage,
+  replicas: 3,
+  seed: 0,
+  steps: steps[stage],
+});

@@ -1,0 +1,238 @@
+<script lang="ts">
+  import { eraColour } from '#ui/base/kit/colours.ts';
+  import { ringOf } from '#ui/cluster/scene/layout.ts';
+  import SceneDisc from '#ui/cluster/scene/SceneDisc.svelte';
+  import { arrowsOf, type RunArrow } from './arrows.ts';
+  import type { RunFrame } from './frames.ts';
+
+  /** The replicas after a step, with the messages between them. */
+  const { frame }: { readonly frame: RunFrame } = $props();
+  const { replicas, cutOff, replica: actor } = $derived(frame.step);
+  let width = $state(0);
+  let height = $state(0);
+
+  /** From the edge of the picture to the centre of a circle, in px. */
+  const margin = { side: 44, top: 40, bottom: 46 };
+  /** In px: how far a message stands to the right of its link, so that its answer has room. */
+  const lane = 10;
+  const nameHeight = 24;
+
+  const places = $derived.by(() => {
+    const room = height - margin.top - margin.bottom;
+    const high = Math.min(room, width - 2 * margin.side);
+    const wide = Math.min(width - 2 * margin.side, 2.4 * high);
+    return ringOf(replicas.length).map(([x, y]) => ({
+      x: width / 2 + (x - 0.5) * wide,
+      y: margin.top + room / 2 + (y - 0.5) * high,
+    }));
+  });
+  const placeOf = (replica: number) => places[replica - 1] ?? { x: 0, y: 0 };
+  const links = $derived(
+    replicas.flatMap((_, i) => replicas.slice(0, i).map((_, k) => [k + 1, i + 1] as const)),
+  );
+
+  function courseOf({ from, to }: RunArrow) {
+    const a = placeOf(from);
+    const b = placeOf(to);
+    const angle = Math.atan2(b.y - a.y, b.x - a.x);
+    // An arrow from below ends before the name of its receiver. The name of S1 stands beside it.
+    const covered = to === 1 ? 0 : nameHeight * Math.max(0, -Math.sin(angle));
+    const length = Math.hypot(b.x - a.x, b.y - a.y) - covered;
+    return {
+      length,
+      transform: `translate(${a.x} ${a.y}) rotate(${(angle * 180) / Math.PI})`,
+      x: a.x + (b.x - a.x) * 0.55 - Math.sin(angle) * lane,
+      y: a.y + (b.y - a.y) * 0.55 + Math.cos(angle) * lane,
+    };
+  }
+  const arrows = $derived(arrowsOf(frame).map((arrow) => ({ ...arrow, ...courseOf(arrow) })));
+  const description = $derived(
+    replicas.map(({ role, term }, i) => `S${i + 1}: ${role} in term ${term}.`).join(' '),
+  );
+</script>
+
+<div
+  class="ring"
+  role="img"
+  aria-label={description}
+  bind:clientWidth={width}
+  bind:clientHeight={height}
+>
+  <svg>
+    {#each links as [a, b] (`${a} ${b}`)}
+      <path
+        class="link"
+        class:cut={cutOff.includes(a) || cutOff.includes(b)}
+        d="M{placeOf(a).x} {placeOf(a).y}L{placeOf(b).x} {placeOf(b).y}"
+      />
+    {/each}
+    {#each arrows as { from, to, fate, length, transform } (`${from} ${to}`)}
+      <g class={fate} {transform}>
+        <path class="shaft" d="M20 5H{length - 28}" />
+        <path class="head" d="M{length - 23} 5l-9 -4v8z" />
+      </g>
+    {/each}
+  </svg>
+  <p class="soft">The number is the term.</p>
+  {#each replicas as { role, term }, i (i)}
+    {@const { x, y } = placeOf(i + 1)}
+    <div
+      class="replica"
+      class:top={i === 0}
+      class:acts={frame.number > 0 && actor === i + 1}
+      class:fails={frame.failure?.replica === i + 1}
+      style:left="{x}px"
+      style:top="{y}px"
+    >
+      <span class="disc">
+        <SceneDisc
+          seat={{
+            condition: 'running',
+            lead: role === 'leader' ? 'leads' : null,
+            liar: null,
+            era: term,
+          }}
+        />
+      </span>
+      <span class="name"><strong translate="no">S{i + 1}</strong> {role}</span>
+      {#if cutOff.includes(i + 1)}<span class="name tone-fail">cut off</span>{/if}
+    </div>
+  {/each}
+  {#each arrows as { from, to, fate, label, term, x, y } (`${from} ${to}`)}
+    <span
+      class="message {fate}"
+      style:left="{x}px"
+      style:top="{y}px"
+      style:--term={eraColour(term, 1)}
+    >
+      <span translate="no">{label}</span>
+      {#if fate === 'lost'}<span class="tone-fail">lost</span>{/if}
+    </span>
+  {/each}
+</div>
+
+<style>
+  .ring {
+    --disc: 38px;
+
+    position: relative;
+    flex: 1;
+    min-height: var(--ring-height);
+    overflow: hidden;
+    font-size: var(--t-xs);
+    line-height: 1.25;
+  }
+
+  svg {
+    position: absolute;
+    width: 100%;
+    height: 100%;
+  }
+
+  p {
+    position: absolute;
+    top: var(--s2);
+    left: var(--s3);
+    width: 7em;
+  }
+
+  .link {
+    stroke: var(--line);
+  }
+
+  .cut {
+    stroke: var(--fail);
+    stroke-dasharray: 4;
+  }
+
+  g {
+    color: var(--ink-soft);
+    stroke-width: 1.25;
+  }
+
+  g.arrived {
+    color: var(--ink);
+    stroke-width: 2.5;
+  }
+
+  g.lost,
+  g.waiting {
+    color: var(--line-strong);
+  }
+
+  .shaft {
+    stroke: currentColor;
+  }
+
+  .lost .shaft {
+    stroke-dasharray: 3;
+  }
+
+  .head {
+    fill: currentColor;
+  }
+
+  .replica {
+    position: absolute;
+    display: grid;
+    justify-items: center;
+    translate: -50% calc(var(--disc) / -2);
+  }
+
+  .disc {
+    display: flex;
+    margin-bottom: 3px;
+    border-radius: 50%;
+  }
+
+  .acts .disc {
+    box-shadow: 0 0 0 4px var(--unknown);
+  }
+
+  .fails .disc {
+    box-shadow: 0 0 0 4px var(--fail);
+  }
+
+  .name {
+    padding-inline: 2px;
+    white-space: nowrap;
+    background: var(--surface);
+  }
+
+  .top .name {
+    position: absolute;
+    top: -4px;
+    left: calc(100% + 6px);
+  }
+
+  .top .name + .name {
+    top: -19px;
+  }
+
+  .message {
+    position: absolute;
+    padding: 0 5px;
+    color: var(--on-term);
+    white-space: nowrap;
+    background: var(--term);
+    border: 1px solid var(--ink);
+    border-radius: 1em;
+    translate: -50% -50%;
+  }
+
+  .message.arrived {
+    font-weight: var(--bold);
+    border-width: 2px;
+  }
+
+  .message.lost,
+  .message.waiting {
+    color: var(--ink-soft);
+    background: var(--surface);
+    border-color: var(--line-strong);
+  }
+
+  .message.lost {
+    border-style: dashed;
+  }
+</style>

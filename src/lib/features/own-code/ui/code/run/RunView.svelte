@@ -1,0 +1,185 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import type { Film } from '#features/own-code/judge/film.ts';
+  import type { LineMark } from '#features/own-code/ui/editor/marks.ts';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import type { IconName } from '#ui/base/kit/icons.ts';
+  import { timeAction } from '#ui/base/kit/keys.ts';
+  import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
+  import { framesOf } from './frames.ts';
+  import { errorMarks, lineMarksOf } from './marks.ts';
+  import RunLogs from './RunLogs.svelte';
+  import RunRing from './RunRing.svelte';
+  import RunSteps from './RunSteps.svelte';
+  import RunStrip from './RunStrip.svelte';
+  import StepDetails from './StepDetails.svelte';
+  import { stepWords } from './words.ts';
+
+  /** Steps through a film. It opens at the failure, or at the start if there is none. It runs no code. */
+  interface Props {
+    readonly film: Film;
+    /** Gets the lines of the step that is shown. Step 0 is the start. */
+    readonly onMarks: (marks: LineMark[], step: number) => void;
+    readonly onLink: () => void;
+  }
+  const { film, onMarks, onLink }: Props = $props();
+
+  /** Time to read one step. */
+  const playStepMs = 1_600;
+
+  const frames = $derived(framesOf(film));
+  const last = $derived(frames.length - 1);
+  const hasLogs = $derived(
+    frames.some(({ step }) => step.replicas.some(({ log }) => log.length > 0)),
+  );
+  let current = $derived(film.failure ? Math.max(0, last) : 0);
+  const frame = $derived(frames[current]);
+  /** A new film does not play by itself. */
+  let playing = $state.raw<readonly unknown[] | null>(null);
+  const isPlaying = $derived(playing === frames && current < last);
+
+  $effect(() => {
+    const marks = frame ? lineMarksOf(frame) : errorMarks(film.failure);
+    untrack(() => onMarks(marks, current));
+  });
+
+  $effect(() => {
+    if (!isPlaying) return undefined;
+    const timer = setInterval(() => (current += 1), playStepMs);
+    return () => clearInterval(timer);
+  });
+
+  function show(number: number) {
+    playing = null;
+    current = Math.max(0, Math.min(last, number));
+  }
+
+  function togglePlaying() {
+    playing = isPlaying ? null : frames;
+    if (current === last) current = 0;
+  }
+
+  function onkeydown(event: KeyboardEvent) {
+    const target = event.target as Element;
+    const inList = { ArrowUp: 'earlier', ArrowDown: 'later' }[event.key];
+    const action = (target.matches('li > button') && inList) || timeAction(event, target);
+    if (action === null || event.key === 'Escape') return;
+    event.preventDefault();
+    if (action === 'play') togglePlaying();
+    if (action === 'start') show(0);
+    if (action === 'earlier') show(current - 1);
+    if (action === 'later') show(current + 1);
+    if (action === 'live') show(last);
+  }
+</script>
+
+{#snippet tool(icon: IconName, word: string, key: string, onclick: () => void)}
+  <button class="tool" type="button" title={key} {onclick}><Icon name={icon} />{word}</button>
+{/snippet}
+
+{#if frame}
+  {@const { cause, effect } = stepWords(frame)}
+  <!-- svelte-ignore a11y_no_noninteractive_element_interactions (it hears the keys of the buttons inside) -->
+  <section aria-label="The run" tabindex="-1" {onkeydown}>
+    <div class="run surface">
+      <div class="picture">
+        <RunRing {frame} />
+        {#if hasLogs}<RunLogs {frame} />{/if}
+      </div>
+      <div class="controls row">
+        <div class="buttons">
+          {@render tool('first', 'Start', 'Home', () => show(0))}
+          {@render tool('earlier', 'Back', '←', () => show(current - 1))}
+          {@render tool(
+            isPlaying ? 'pause' : 'play',
+            isPlaying ? 'Pause' : 'Play',
+            'Space',
+            togglePlaying,
+          )}
+          {@render tool('later', 'Next', '→', () => show(current + 1))}
+          {@render tool('last', 'End', 'End', () => show(last))}
+        </div>
+        <p class="small number" role="status">
+          <strong>Step {current}</strong> of {last}
+          <span class="unseen">{cause} {effect}</span>
+        </p>
+        <RunStrip {frames} {current} onShow={show} />
+        <button class="quiet compact" type="button" onclick={onLink}>
+          <Icon name="link" size={16} />Link to this run
+        </button>
+      </div>
+      <RunSteps {frames} {current} onShow={show} />
+      <div class="details">
+        <ScrollRegion label="This step in detail"><StepDetails {frame} /></ScrollRegion>
+      </div>
+    </div>
+  </section>
+{/if}
+
+<style>
+  section {
+    container-type: inline-size;
+    height: 100%;
+    min-height: 0;
+    outline: none;
+  }
+
+  .run {
+    display: grid;
+    grid-template: auto auto 170px auto / minmax(0, 1fr);
+    overflow: hidden;
+  }
+
+  .picture {
+    --ring-height: 260px;
+
+    display: flex;
+    flex-direction: column;
+  }
+
+  .controls {
+    flex-wrap: wrap;
+    gap: 0 var(--s3);
+    padding: var(--s1) var(--s2);
+    border-block: 1px solid var(--line);
+  }
+
+  .buttons {
+    display: flex;
+  }
+
+  .tool {
+    min-width: 44px;
+  }
+
+  p {
+    position: relative;
+    min-width: 6.6em;
+  }
+
+  .details {
+    display: grid;
+    min-height: 0;
+    border-top: 1px solid var(--line);
+  }
+
+  @container (min-width: 560px) {
+    .run {
+      grid-template: minmax(130px, 1fr) minmax(130px, 0.85fr) auto / minmax(0, 1fr) minmax(0, 1fr);
+      height: 100%;
+    }
+
+    .picture {
+      --ring-height: 200px;
+
+      grid-row: 1 / 3;
+      overflow: auto;
+      border-right: 1px solid var(--line);
+    }
+
+    .controls {
+      grid-area: 3 / 1 / 4 / 3;
+      border-bottom: 0;
+    }
+  }
+</style>

@@ -1,0 +1,138 @@
+<script lang="ts">
+  import type { FilmMessage } from '#features/own-code/judge/film.ts';
+  import { judgeRules } from '#features/own-code/judge/rules.ts';
+  import { latency } from '#ui/base/kit/words/durations.ts';
+  import { actorOf, type RunFrame } from './frames.ts';
+  import { diskRows, messageFields } from './values.ts';
+  import { lineRanges, sentGroups } from './words.ts';
+
+  /** What went into the file in one step, and what came out. */
+  const { frame }: { readonly frame: RunFrame } = $props();
+  const { cause, lines, prints, replica, replicas, timers } = $derived(frame.step);
+  const rule = $derived(
+    frame.failure && frame.failure.rule !== 'error' ? judgeRules[frame.failure.rule] : null,
+  );
+  const disk = $derived(diskRows(frame));
+  const sent = $derived(sentGroups(frame));
+
+  const timerWords = $derived.by(() => {
+    const running = actorOf(frame).is?.timers ?? [];
+    const words = running.map(({ name, leftMs }) => {
+      const isSet = timers.some((timer) => timer.name === name);
+      return `“${name}” ${isSet ? 'is set to' : 'fires in'} ${latency(leftMs)}`;
+    });
+    return words.join(', ') || 'None is running.';
+  });
+</script>
+
+{#snippet fields(message: FilmMessage['message'])}
+  <span class="fields mono" translate="no">
+    {#each messageFields(message) as field (field)}<span>{field}</span>{/each}
+  </span>
+{/snippet}
+
+<dl>
+  {#if rule}
+    <dt class="tone-fail">Rule</dt>
+    <dd class="tone-fail">{rule.text} {rule.section ? `(${rule.section})` : ''}</dd>
+  {/if}
+  {#if prints.length > 0}
+    <dt>Printed</dt>
+    <dd class="mono" translate="no">
+      {#each prints as text, i (i)}<p>{text}</p>{/each}
+    </dd>
+  {/if}
+  {#if cause.type === 'timer' && cause.names.length > 0}
+    <dt>Waited</dt>
+    <dd>{latency(cause.waitedMs)}</dd>
+  {:else if cause.type === 'message'}
+    {@const { from, message, sentIn } = cause.arrived}
+    <dt>Got</dt>
+    <dd>
+      <strong translate="no">{message.type}</strong> from S{from}, sent in step {sentIn + 1}
+      {@render fields(message)}
+      {#if cause.entriesLeftOff > 0}
+        <p class="soft">
+          The judge left off later entries, as a leader with smaller batches would.
+        </p>
+      {/if}
+    </dd>
+  {/if}
+  {#if disk.length > 0}
+    <dt>Disk</dt>
+    <dd class="fields mono" translate="no">
+      {#each disk as { name, old, value } (name)}
+        <span>
+          {name}:
+          {#if old === null}{value}{:else}<del>{old}</del> → <ins>{value}</ins>{/if}
+        </span>
+      {/each}
+    </dd>
+  {/if}
+  {#each sent as { message, receivers }, i (i)}
+    <dt>Sent</dt>
+    <dd><strong translate="no">{message.type}</strong> {receivers} {@render fields(message)}</dd>
+  {/each}
+  {#if replica === null}
+    {#each replicas as { role, term, leader, committed, timers }, i (i)}
+      <dt translate="no">S{i + 1}</dt>
+      <dd>
+        {role} in term {term}{role === 'follower' && leader !== null
+          ? `, follows S${leader}`
+          : ''}{committed > 0 ? `, has committed ${committed}` : ''}{timers.length === 0
+          ? ', has no timer'
+          : ''}
+      </dd>
+    {/each}
+  {:else}
+    <dt>Timers</dt>
+    <dd>{timerWords}</dd>
+    {#if lines.length > 0}
+      <dt>Lines</dt>
+      <dd>{lineRanges(lines)}</dd>
+    {/if}
+    {#if frame.failure && prints.length === 0}
+      <dt>Printed</dt>
+      <dd class="soft">
+        Nothing. Add <code translate="no">console.log(…)</code> to see your variables here.
+      </dd>
+    {/if}
+  {/if}
+</dl>
+
+<style>
+  dl {
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr);
+    gap: var(--s1) var(--s2);
+    align-items: baseline;
+    padding: var(--s2) var(--s3);
+    font-size: var(--t-s);
+    line-height: 1.3;
+  }
+
+  dt:not(.tone-fail) {
+    color: var(--ink-soft);
+  }
+
+  .fields {
+    display: flex;
+    flex-wrap: wrap;
+    column-gap: var(--s3);
+  }
+
+  .fields > span {
+    min-width: 0;
+  }
+
+  del {
+    color: var(--ink-soft);
+    text-decoration: none;
+  }
+
+  ins {
+    font-weight: var(--bold);
+    color: var(--unknown);
+    text-decoration: none;
+  }
+</style>

@@ -1,0 +1,72 @@
+/** A film as the screen steps through it. */
+import type { Film, FilmReplica, FilmStep } from '#features/own-code/judge/film.ts';
+import type { BrokenRule } from '#features/own-code/judge/rules.ts';
+
+export interface RunFrame {
+  /** 0 is the start of all replicas. */
+  readonly number: number;
+  readonly step: FilmStep;
+  /** All replicas before the step. Empty at the start. */
+  readonly before: readonly FilmReplica[];
+  /** The rule that this step broke. */
+  readonly failure: BrokenRule | null;
+  /**
+   * Whether a message that never arrives counts as lost. After the last step it is still on its way. So it is in the stages
+   * that lose nothing, where the judge has only left out what the failure does not need.
+   */
+  readonly canLose: boolean;
+  /** The step delivers a message after one that its sender sent later to the same replica. */
+  readonly isOvertaken: boolean;
+}
+
+function isOvertaken({ cause }: FilmStep, earlier: readonly FilmStep[]): boolean {
+  if (cause.type !== 'message') return false;
+  const { from, to, sentIn } = cause.arrived;
+  return earlier
+    .flatMap((step) => (step.cause.type === 'message' ? step.cause.arrived : []))
+    .some((other) => other.from === from && other.to === to && other.sentIn > sentIn);
+}
+
+/** Empty if no replica could start. */
+export function framesOf({ run, start, steps, failure }: Film): readonly RunFrame[] {
+  const last = start.at(-1);
+  if (!last) return [];
+  const prints = start.flatMap((step) => step.prints.map((text) => `S${step.replica}: ${text}`));
+  const all = [{ ...last, prints }, ...steps];
+  return all.map((step, number) => ({
+    number,
+    step,
+    before: all[number - 1]?.replicas ?? [],
+    failure: number === steps.length ? failure : null,
+    canLose: number < steps.length && run.stage !== 1 && run.stage !== 3,
+    isOvertaken: isOvertaken(step, all.slice(0, number)),
+  }));
+}
+
+/** The replica whose file ran, before and after the step. */
+export function actorOf({ step, before }: RunFrame): {
+  readonly was: FilmReplica | undefined;
+  readonly is: FilmReplica | undefined;
+} {
+  const place = (step.replica ?? 0) - 1;
+  return { was: before[place], is: step.replicas[place] };
+}
+
+/** Steps in a row in which a replica has one term, and leads or does not. */
+export interface TermSpan {
+  readonly term: number;
+  readonly leads: boolean;
+  readonly length: number;
+}
+
+export function spansOf(frames: readonly RunFrame[], replica: number): readonly TermSpan[] {
+  const spans: { term: number; leads: boolean; length: number }[] = [];
+  for (const { step } of frames) {
+    const { term = 0, role } = step.replicas[replica - 1] ?? {};
+    const leads = role === 'leader';
+    const last = spans.at(-1);
+    if (last?.term === term && last.leads === leads) last.length += 1;
+    else spans.push({ term, leads, length: 1 });
+  }
+  return spans;
+}

@@ -1,0 +1,67 @@
+<script lang="ts">
+  import { lastSeenWords } from '#ui/base/kit/words/amounts.ts';
+  import ConfirmButton from '#ui/base/kit/ConfirmButton.svelte';
+  import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
+  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import type { Draft } from './draft.svelte.ts';
+  import type { EarlierText } from './stored.ts';
+
+  /** The texts that another one has replaced. */
+  interface Props {
+    readonly draft: Draft;
+    readonly onClose: () => void;
+  }
+  const { draft, onClose }: Props = $props();
+  const openedAt = Date.now();
+
+  function restore(text: EarlierText) {
+    draft.restore(text);
+    onClose();
+  }
+</script>
+
+<Sheet title="Earlier texts" {onClose} wide>
+  <p class="soft">
+    When another text takes the place of yours, yours is kept here. That also holds if you bring one
+    of these back.
+  </p>
+  <ul class="stack loose">
+    {#each draft.earlier as text, index (text.source)}
+      <li class="stack">
+        <div class="row wrap">
+          <strong>
+            {`Lines: ${text.source.split('\n').length}. Replaced ${lastSeenWords(text.until, openedAt)}.`}
+          </strong>
+          <button type="button" onclick={() => restore(text)}>Bring it back</button>
+          <ConfirmButton
+            label="Delete"
+            confirm="Delete it?"
+            onConfirm={() => draft.discard(text)}
+          />
+        </div>
+        <ScrollRegion label="Earlier text {index + 1}" framed style="max-height: 10rem">
+          <pre class="mono" translate="no">{text.source}</pre>
+        </ScrollRegion>
+      </li>
+    {:else}
+      <li>No text has been replaced yet.</li>
+    {/each}
+  </ul>
+</Sheet>
+
+<style>
+  ul,
+  li {
+    grid-template-columns: minmax(0, 1fr);
+  }
+
+  strong {
+    flex: auto;
+    font-weight: var(--semibold);
+  }
+
+  pre {
+    margin: var(--s2);
+    font-size: var(--t-xs);
+  }
+</style>

@@ -1,0 +1,44 @@
+<script lang="ts">
+  import type { Draft } from './draft.svelte.ts';
+  import EarlierTexts from './EarlierTexts.svelte';
+  import { downloadText } from './files.ts';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import Menu from '#ui/base/kit/Menu.svelte';
+
+  /** The ways in which a text leaves the page, and comes into it. */
+  interface Props {
+    readonly draft: Draft;
+    readonly fileName: string;
+    /** The `.d.ts` for an editor of one's own. */
+    readonly types: { readonly name: string; readonly text: string };
+    readonly onLink: () => void;
+    readonly onFile: (file: File) => void;
+  }
+  const { draft, fileName, types, onLink, onFile }: Props = $props();
+  let showsEarlier = $state(false);
+  let chooser: HTMLInputElement;
+
+  function onchange() {
+    const [file] = chooser.files ?? [];
+    if (file) onFile(file);
+    // So that the same file can be opened again, after a change in another editor.
+    chooser.value = '';
+  }
+</script>
+
+<Menu label="File" icon="menu">
+  <button type="button" onclick={onLink}><Icon name="link" />Share a link</button>
+  <button type="button" onclick={() => downloadText(draft.source, fileName)}>
+    <Icon name="disk" />Download the file
+  </button>
+  <button type="button" onclick={() => chooser.click()}><Icon name="open" />Open a file</button>
+  <button type="button" onclick={() => (showsEarlier = true)}>
+    <Icon name="clock" />Earlier texts
+  </button>
+  <button type="button" onclick={() => downloadText(types.text, types.name)}>
+    <Icon name="book" />Download types for your own editor
+  </button>
+</Menu>
+<input type="file" hidden bind:this={chooser} {onchange} />
+
+{#if showsEarlier}<EarlierTexts {draft} onClose={() => (showsEarlier = false)} />{/if}

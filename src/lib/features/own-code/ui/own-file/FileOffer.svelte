@@ -1,0 +1,52 @@
+<script lang="ts">
+  import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
+  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import { lengthWords } from './words.ts';
+
+  /** A facilitator's file. It runs only after a press, and a person can read it first. */
+  interface Props {
+    readonly source: string;
+    readonly offeredBy: string;
+    readonly onAccept: (source: string) => void;
+  }
+  const { source, offeredBy, onAccept }: Props = $props();
+  let isReading = $state(false);
+</script>
+
+{#snippet accept()}
+  <button class="primary compact" type="button" onclick={() => onAccept(source)}>
+    Use the offered file
+  </button>
+{/snippet}
+
+<div class="offer stack tight wash-ok">
+  <p role="status">
+    <strong>{offeredBy} offers a file to everybody,</strong>
+    {lengthWords(source)}. It would run in a sandbox, and your draft stays as it is.
+  </p>
+  <div class="row wrap tight">
+    {@render accept()}
+    <button class="compact" type="button" onclick={() => (isReading = true)}>Read it</button>
+  </div>
+</div>
+
+{#if isReading}
+  <Sheet title="The offered file" onClose={() => (isReading = false)} wide>
+    <ScrollRegion label="Its text"><pre class="mono" translate="no">{source}</pre></ScrollRegion>
+    {@render accept()}
+  </Sheet>
+{/if}
+
+<style>
+  .offer {
+    padding: var(--s2) var(--s3);
+    color: var(--ink);
+    border-radius: var(--radius);
+  }
+
+  pre {
+    margin: 0;
+    white-space: pre-wrap;
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -1,0 +1,53 @@
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import type { FilesState } from '#runtime/room/files/room-files.ts';
+  import type { RoomSession } from '#runtime/room/session.ts';
+  import type { LobbyView } from '#ui/screens/lobby/view.ts';
+  import type { SeatView } from '#ui/cluster/model/seat.ts';
+  import EverybodysFiles from './EverybodysFiles.svelte';
+  import MyFile from './MyFile.svelte';
+
+  /** All that a lobby or a running room shows of students' files. */
+  interface Props {
+    readonly session: Pick<RoomSession, 'files' | 'machine'>;
+    readonly view: Pick<LobbyView, 'header' | 'members'> & {
+      readonly files: FilesState;
+      readonly seats: readonly SeatView[];
+    };
+  }
+  const { session, view }: Props = $props();
+  const { files } = $derived(session);
+  const { header, members } = $derived(view);
+  const isLobby = $derived(header.phase !== 'running');
+  const me = $derived(members.find(({ mine }) => mine));
+  const offeredBy = $derived(members.find(({ id }) => id === view.files.offer?.from));
+  // The machine's state has changed whenever the view has.
+  const halt = $derived(view && session.machine?.condition === 'halted' ? session.machine : null);
+
+  onMount(() => files.readDraft());
+</script>
+
+<svelte:window onstorage={() => files.readDraft()} />
+
+<div class="stack">
+  {#if header.seated || me?.wantsSeat}
+    <MyFile
+      {files}
+      shown={view.files}
+      {halt}
+      seats={view.seats}
+      isSeated={header.seated}
+      isBot={me?.bot !== ''}
+      offeredBy={offeredBy?.name ?? 'A facilitator'}
+    />
+  {/if}
+  {#if header.facilitator}
+    <EverybodysFiles {files} shown={view.files} {members} open={isLobby} />
+  {/if}
+</div>
+
+<style>
+  div {
+    grid-template-columns: minmax(0, 1fr);
+  }
+</style>

@@ -1,0 +1,72 @@
+<script lang="ts">
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import { isJudged, isSolved, type Challenge, type LieGoal } from './challenges.ts';
+  import type { LieOutcome } from './outcome.ts';
+
+  /** The task of a challenge, its goals with the verdict on each, and hints on request. */
+  interface Props {
+    readonly challenge: Challenge;
+    /** Of the present text; `null` if that was not tried. */
+    readonly outcome: LieOutcome | null;
+  }
+  const { challenge, outcome }: Props = $props();
+  const { task, goals, extra, hints, lesson } = $derived(challenge);
+  const judged = $derived(outcome && isJudged(outcome) ? outcome : null);
+  const solved = $derived(judged !== null && isSolved(challenge, judged));
+  let hintsShown = $state(0);
+</script>
+
+{#snippet goal({ text, isMet }: LieGoal, name: string)}
+  {@const met = judged && isMet(judged)}
+  <li>
+    <strong>{name}:</strong>
+    {text}
+    {#if judged}
+      <strong class={met ? 'tone-ok' : 'tone-unknown'}>
+        <Icon name={met ? 'check' : 'close'} size={14} />{met ? 'Yes' : 'Not yet'}
+      </strong>
+    {/if}
+  </li>
+{/snippet}
+
+<div class="stack tight small">
+  <p role="status" class:wash-ok={solved}>
+    {#if solved}<strong>Solved.</strong> {lesson}{:else}{task}{/if}
+  </p>
+  <ul aria-label="Goals">
+    {#each goals as one (one.text)}{@render goal(one, 'Goal')}{/each}
+    {#if solved}{@render goal(extra, 'Harder')}{/if}
+  </ul>
+  <ol class="soft" aria-label="Hints" aria-live="polite">
+    {#each hints.slice(0, hintsShown) as hint, i (i)}
+      <li><strong>{`Hint ${i + 1}.`}</strong> {hint}</li>
+    {/each}
+  </ol>
+  {#if hintsShown < hints.length && !solved}
+    <button class="compact" type="button" onclick={() => hintsShown++}>
+      <Icon name="help" size={16} />{hintsShown === 0 ? 'Show a hint' : 'Another hint'}
+    </button>
+  {/if}
+</div>
+
+<style>
+  .wash-ok {
+    padding: var(--s1) var(--s2);
+    color: var(--ink);
+    border-radius: var(--radius);
+  }
+
+  li strong {
+    white-space: nowrap;
+  }
+
+  li :global(svg) {
+    display: inline;
+    margin-right: 2px;
+    vertical-align: -2px;
+  }
+
+  button {
+    justify-self: start;
+  }
+</style>

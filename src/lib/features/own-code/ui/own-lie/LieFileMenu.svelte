@@ -1,0 +1,53 @@
+<script lang="ts">
+  import type { Draft } from '#features/own-code/ui/editor/draft.svelte.ts';
+  import FileMenu from '#features/own-code/ui/editor/FileMenu.svelte';
+  import { sourceInFile } from '#features/own-code/ui/editor/files.ts';
+  import CopyField from '#ui/base/kit/CopyField.svelte';
+  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import { lieLink, type SharedLie } from './link.ts';
+
+  /** The menu *File* of a lie, with its link. */
+  interface Props {
+    readonly draft: Draft;
+    readonly about: Omit<SharedLie, 'source'>;
+    readonly declarations: string;
+  }
+  const { draft, about, declarations }: Props = $props();
+  let showsLink = $state(false);
+  let problem = $state('');
+
+  async function onFile(file: File) {
+    try {
+      draft.replace(await sourceInFile(file), 'foreign');
+    } catch (error) {
+      problem = (error as Error).message;
+    }
+  }
+</script>
+
+<FileMenu
+  {draft}
+  fileName="lie.ts"
+  types={{ name: 'synod-lie.d.ts', text: declarations }}
+  onLink={() => (showsLink = true)}
+  {onFile}
+/>
+
+{#if showsLink}
+  {@const link = lieLink({ ...about, source: draft.source })}
+  <Sheet title="Share a link" onClose={() => (showsLink = false)}>
+    {#if link}
+      <p>
+        The link contains your text as it is now. No server stores it. The text runs only when its
+        reader presses a button.
+      </p>
+      <CopyField label="Link to this lie" text={new URL(link, location.href).href} />
+    {:else}
+      <p role="alert">This text is too long for a link. Download the file, and send that.</p>
+    {/if}
+  </Sheet>
+{:else if problem !== ''}
+  <Sheet title="The file cannot be opened" onClose={() => (problem = '')}>
+    <p role="alert">{problem} Your text is unchanged.</p>
+  </Sheet>
+{/if}

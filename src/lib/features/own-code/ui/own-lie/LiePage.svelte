@@ -1,0 +1,95 @@
+<script lang="ts">
+  import { readDraftNote } from '#features/own-code/ui/editor/stored.ts';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import Header from '#ui/base/site/Header.svelte';
+  import Title from '#ui/base/site/Title.svelte';
+  import { challenges } from './challenges.ts';
+  import LieAlone from './LieAlone.svelte';
+  import { firstSubject, lieAddress, lieOpening, type LieOpening } from './link.ts';
+
+  /** The page *Write your own lie*. `link`: its address after `#/code/lie/`. */
+  const { link }: { readonly link: string } = $props();
+  const linked = $derived(lieOpening(link));
+  const opening = $derived(linked ?? (lieOpening('') as LieOpening));
+  const { challenge } = $derived(opening);
+
+  const readSolved = (): string[] =>
+    challenges.map(({ id }) => id).filter((id) => readDraftNote(`lie-${id}`)?.passed[id]);
+  let solved = $state.raw(readSolved());
+  const title = $derived.by(() => {
+    if (!linked) return 'This lie cannot be opened';
+    return challenge ? `Write your own lie: ${challenge.title}` : 'Write your own lie';
+  });
+  let main: HTMLElement;
+</script>
+
+<Title {title} />
+
+<div class="page">
+  <Header section="code" isWide onSkip={() => main.focus()} />
+  <main tabindex="-1" bind:this={main}>
+    <div class="row wrap">
+      <h1>Write your own lie</h1>
+      <nav class="wrap tight" aria-label="Challenges">
+        <a
+          class="button compact"
+          href={lieAddress(challenge ? firstSubject : opening.subject)}
+          aria-current={challenge ? undefined : 'page'}
+        >
+          Any lie
+        </a>
+        {#each challenges as { id, title }, i (id)}
+          <a
+            class="button compact"
+            href={lieAddress(id)}
+            aria-current={id === challenge?.id ? 'page' : undefined}
+          >
+            {`${i + 1}. ${title}`}
+            {#if solved.includes(id)}
+              <Icon name="check" size={16} /><span class="unseen">(solved)</span>
+            {/if}
+          </a>
+        {/each}
+      </nav>
+      <a class="small soft" href="#/code">Or write a Raft</a>
+      {#if !linked}
+        <p class="small tone-fail" role="alert">
+          The link is damaged or too long. This is your own text.
+        </p>
+      {/if}
+    </div>
+    {#key opening}<LieAlone {opening} onSolved={() => (solved = readSolved())} />{/key}
+  </main>
+</div>
+
+<style>
+  .page {
+    display: grid;
+    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
+    height: 100dvh;
+  }
+
+  main {
+    display: grid;
+    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
+    gap: var(--s2);
+    padding: var(--s2) var(--s3) var(--s3);
+    outline: none;
+  }
+
+  h1 {
+    margin-right: var(--s3);
+    font-size: var(--t-l);
+  }
+
+  a[aria-current] {
+    color: var(--surface);
+    background: var(--ink);
+  }
+
+  @media (max-width: 1000px), (--short) {
+    .page {
+      height: auto;
+    }
+  }
+</style>

@@ -1,0 +1,98 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { ownLieId, type Behaviour } from '#protocols/shared/checking/behaviour.ts';
+  import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
+  import { honestLie } from '#runtime/lie/examples.ts';
+  import { Draft } from '#features/own-code/ui/editor/draft.svelte.ts';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import type { LiarView } from '#ui/cluster/lies/forensics.ts';
+  import { lieTicks } from './clusters.ts';
+  import LieBench from './LieBench.svelte';
+  import LieRules from './LieRules.svelte';
+  import { sentInRoom } from './samples.ts';
+
+  /** Writes a lie for this tab's replica, over the running room. It belongs to one epoch. */
+  interface Props {
+    readonly protocol: ProtocolName;
+    readonly switches: readonly string[];
+    readonly liar: LiarView;
+    readonly onBehave: (behaviours: readonly Behaviour[]) => void;
+    readonly onClose: () => void;
+  }
+  const { protocol, switches, liar, onBehave, onClose }: Props = $props();
+
+  // The props are new with each drawing of the room, but the roster of an epoch stays.
+  const { me, cluster } = untrack(() => {
+    const nameAt = (place: number) => liar.others.find((one) => one.place === place)?.name;
+    const places = Array.from({ length: liar.n }, (_, place) => place);
+    const id = places.findIndex((place) => nameAt(place) === undefined) + 1;
+    const names = places.map((place) => nameAt(place) ?? liar.name);
+    return { me: id, cluster: { protocol, switches, names, liars: [id], ticks: lieTicks(liar.n) } };
+  });
+  const draft = new Draft(`lie-${cluster.protocol}`, honestLie);
+  const live = $derived(liar.own && { ...liar.own, messages: sentInRoom(liar.own.sent, me) });
+  const others = $derived(liar.lying.filter(({ what }) => what !== ownLieId));
+  const isOn = $derived(others.length < liar.lying.length);
+  let bench: LieBench;
+
+  /** A lie that fails in the trial does not reach the replica. */
+  async function start() {
+    const tried = await bench.tryIt();
+    if (!tried || tried.failure || liar.refusedBecause !== null) return;
+    const { source } = tried.trial;
+    onBehave([...others, { what: ownLieId, to: null, with: [], when: null, source }]);
+    onClose();
+  }
+
+  /** In the editor, Esc frees the Tab key. It must not also close the sheet. */
+  function onkeydown(event: KeyboardEvent) {
+    const isTyping = (event.target as HTMLElement).isContentEditable;
+    if (event.key === 'Escape' && isTyping) event.preventDefault();
+  }
+</script>
+
+<svelte:document {onkeydown} />
+
+<Sheet title="Write your own lie" full {onClose}>
+  <div class="scrolls">
+    <LieBench bind:this={bench} {draft} {cluster} subject={cluster.protocol} {live}>
+      <div class="stack tight small">
+        <ol class="wrap" aria-label="The numbers of the replicas">
+          {#each cluster.names as name, i (i)}
+            <li>
+              <strong>{i + 1}</strong>
+              <span translate="no">{name}</span>{i + 1 === me ? ' (you)' : ''}
+            </li>
+          {/each}
+        </ol>
+        <LieRules isSigned={protocolNamed(cluster.protocol).signed} />
+        <p class="soft">
+          {isOn
+            ? 'Your replica runs your lie. An edit counts when you press Start lying again.'
+            : 'After its first changed message, everybody sees that you lie, but not how.'}
+        </p>
+      </div>
+      {#snippet actions()}
+        {#if liar.refusedBecause === null}
+          <button class="primary" type="button" onclick={start}>
+            <Icon name="mask" />Start lying
+          </button>
+        {:else}
+          <p class="small tone-unknown" role="status">{liar.refusedBecause}</p>
+        {/if}
+        {#if isOn}<button type="button" onclick={() => onBehave(others)}>Stop it</button>{/if}
+      {/snippet}
+    </LieBench>
+  </div>
+</Sheet>
+
+<style>
+  .scrolls {
+    overflow: auto;
+  }
+
+  ol {
+    gap: 0 var(--s3);
+  }
+</style>

@@ -1,0 +1,57 @@
+/** What a trial has shown, in sentences. */
+import { protocolNamed } from '#protocols/registry.ts';
+import { count } from '#ui/base/kit/words/amounts.ts';
+import type { LieCluster, LieOutcome } from './outcome.ts';
+
+export interface LieFinding {
+  readonly tone: 'ok' | 'unknown' | 'fail';
+  readonly title: string;
+  readonly text: string;
+  /** The moment in the film, if it has one. */
+  readonly at?: number;
+}
+
+/** The gravest first. */
+export function lieFindings(outcome: LieOutcome, cluster: LieCluster): LieFinding[] {
+  const { protocol, names, liars } = cluster;
+  const { problem, changed, seen, fork, violation, refused, leader } = outcome;
+  const { instances, accountability } = protocolNamed(protocol);
+  const findings: LieFinding[] = [];
+  if (problem !== '') findings.push({ tone: 'unknown', title: 'The run is short', text: problem });
+  if (changed === 0) {
+    const who = leader && !liars.includes(leader) ? ` ${names[leader - 1]} leads in this run.` : '';
+    const text = `Your lie saw ${count(seen, 'message')}, and changed none.${who} Change what it returns, or open “Examples”.`;
+    return [...findings, { tone: 'ok', title: 'Nobody has lied', text }];
+  }
+  if (fork) findings.push({ tone: 'fail', title: 'A fork', ...fork });
+  else if (violation) findings.push({ tone: 'fail', title: 'A rule is broken', ...violation });
+  findings.push(progressOf(outcome, instances ? 'value' : 'command'));
+  findings.push(evidenceOf(outcome, accountability !== null));
+  if (refused > 0) {
+    const text = `Receivers dropped ${count(refused, 'packet')} with a false signature.`;
+    findings.push({ tone: 'ok', title: 'Refused', text });
+  }
+  return findings;
+}
+
+function progressOf({ decided, decidedHonestly }: LieOutcome, what: string): LieFinding {
+  const text = `Honest replicas decided ${count(decided, what)}. Without the lie: ${decidedHonestly}.`;
+  if (decided === 0 && decidedHonestly > 0)
+    return { tone: 'fail', title: 'The cluster stops', text };
+  // The end of the run may cut off one decision.
+  if (decided < decidedHonestly - 1)
+    return { tone: 'unknown', title: 'The cluster is slower', text };
+  return { tone: 'ok', title: 'The cluster goes on', text };
+}
+
+function evidenceOf({ convictions }: LieOutcome, isSigned: boolean): LieFinding {
+  const [first] = convictions;
+  if (first) {
+    const text = convictions.map((one) => one.text).join(' ');
+    return { tone: 'fail', title: 'Convicted', text, at: first.at };
+  }
+  const text = isSigned
+    ? 'The signatures in this run prove no lie.'
+    : 'Nothing is signed, so nobody can prove a lie.';
+  return { tone: 'ok', title: 'Nobody is convicted', text };
+}

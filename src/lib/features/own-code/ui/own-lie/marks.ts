@@ -1,0 +1,20 @@
+/** What the editor shows beside the lines of a lie. */
+import type { FileFailure } from '#protocols/shared/contract/sandbox.ts';
+import { shortList } from '#ui/base/kit/words/names.ts';
+import type { LineMark } from '#features/own-code/ui/editor/marks.ts';
+import type { LieSample } from './outcome.ts';
+
+/** The line that failed. Without one: the lines that ran for `sample`, with the receivers beside each last line. */
+export function lieMarks(
+  failure: FileFailure | null,
+  sample: LieSample | null,
+  names: readonly string[],
+): LineMark[] {
+  if (failure) return failure.line === null ? [] : [{ line: failure.line, kind: 'error' }];
+  const rows = sample?.rows ?? [];
+  return [...new Set(rows.flatMap(({ lines }) => lines))].map((line) => {
+    const ids = new Set(rows.flatMap(({ lines, to }) => (lines.at(-1) === line ? to : [])));
+    const receivers = [...ids].map((id) => names[id - 1] ?? String(id));
+    return { line, kind: 'ran', note: ids.size > 0 ? `to ${shortList(receivers, 3)}` : undefined };
+  });
+}

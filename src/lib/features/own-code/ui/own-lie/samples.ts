@@ -1,0 +1,16 @@
+/** What a live replica's lie has sent, in the form that a film has. */
+import type { ComparedStep } from '#runtime/lie/comparison.ts';
+import type { SamplesOfType } from './outcome.ts';
+
+/** @param sent oldest first @param from the liar, from 1 */
+export function sentInRoom(sent: readonly ComparedStep[], from: number): SamplesOfType[] {
+  return [...new Set(sent.map(({ type }) => type))].map((type) => {
+    const samples = sent
+      .filter((one) => one.type === type)
+      .map((one) => ({ ...one, from, at: null }));
+    const receivers = samples.flatMap(({ rows }) =>
+      rows.flatMap((row) => (row.isChanged ? row.to : [])),
+    );
+    return { type, changed: receivers.length, samples };
+  });
+}

@@ -1,0 +1,33 @@
+/** What a desk and the office need of the tab or the simulated device that they run on. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import type { LockRules } from '#features/printer/program/rules.ts';
+import { printerKey, sessionPrefix } from '#features/printer/program/text.ts';
+import type { Program } from '#protocols/shared/programs/program.ts';
+import type { ProgramRunner } from '#runtime/host/program-runner.ts';
+import type { PrinterSwitches } from './messages.ts';
+
+/** A driver calls `tick` of each desk and office this often, in true ms. */
+export const tickMs = 250;
+
+/** A driver watches these in the device's replica, and gives the news to each `sight`. */
+export const watchedPrefixes: readonly string[] = [printerKey, sessionPrefix];
+
+export interface PrintingDevice {
+  readonly self: MemberId;
+  /** T. */
+  readonly ttl: Ticks;
+  readonly rules: LockRules;
+  /** True ms. They must also rise from one page load to the next. */
+  now(): number;
+  /** Uniform in [0, 1). */
+  random(): number;
+  epoch(): number;
+  /** The members with a replica. Only they have sessions, so there are at most 31. */
+  seats(): readonly MemberId[];
+  switches(): PrinterSwitches;
+  run<Input, Output>(
+    program: Program<Input, Output>,
+    output: (output: Output) => void,
+  ): ProgramRunner<Input, Output>;
+}

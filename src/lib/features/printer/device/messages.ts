@@ -1,0 +1,126 @@
+/** What the desks and the printer's tab tell each other. None of it has a text, so none needs moderation. */
+import * as v from 'valibot';
+import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Frozen } from '#protocols/shared/contract/summary.ts';
+import { linesPerPage, paperLinesMax } from '#features/printer/program/paper.ts';
+
+export const printingLimits = {
+  /** The board has bars for so many people, each of so many parts, within the last `barMs`. */
+  believersMax: 6,
+  spansMax: 4,
+  barMs: 40_000,
+  /** The longest wait that a slip can name. */
+  waitsMsMax: 99_000,
+} as const;
+
+const list = <S extends v.GenericSchema>(item: S, lengthMax: number) =>
+  v.pipe(v.array(item), v.maxLength(lengthMax));
+type Of<S extends v.GenericSchema> = Frozen<v.InferOutput<S>>;
+
+/** What keeps pages apart: nothing, the lock, or the lock and a printer that checks tokens (LK10). */
+export const guards = ['none', 'lock', 'fencing'] as const;
+export type PrinterGuard = (typeof guards)[number];
+
+/** A part of the charter. */
+export const printerOrderSchema = v.strictObject({
+  /** The facilitator in whose tab the printer is. */
+  tab: replicaIdSchema,
+  /** Another number means a new printer, with new paper. */
+  id: integerSchema,
+  guard: v.picklist(guards),
+  /** Whether a waiter waits a random time before a take (LK8). */
+  waitsAtRandom: v.boolean(),
+});
+export type PrinterOrder = Of<typeof printerOrderSchema>;
+export type PrinterSwitches = Pick<PrinterOrder, 'guard' | 'waitsAtRandom'>;
+
+const tokenSchema = v.pipe(integerSchema, v.maxValue(10 ** 12));
+
+const lineEntries = {
+  number: v.pipe(integerSchema, v.minValue(1), v.maxValue(linesPerPage)),
+  token: tokenSchema,
+};
+
+const slipSchema = v.strictObject({
+  /** The epoch that its sender is in: it names the store of its tokens (LK11). */
+  epoch: integerSchema,
+  /** Whether its sender believes that it holds the lock. */
+  believes: v.boolean(),
+  /** Only while it waits: in how many ms it takes the lock, unless that is renewed (LK5). */
+  waitsMs: v.exactOptional(v.pipe(integerSchema, v.maxValue(printingLimits.waitsMsMax))),
+  /** Its newest lines. A phone that wakes has no link at first, so it repeats them; `serial` rises with each line. */
+  lines: list(v.strictObject({ serial: integerSchema, ...lineEntries }), linesPerPage),
+});
+/** From a desk to the printer. */
+export type Slip = Of<typeof slipSchema>;
+
+export const paperSchema = v.strictObject({
+  lines: list(
+    v.strictObject({
+      ...lineEntries,
+      from: replicaIdSchema,
+      place: integerSchema,
+      fate: v.picklist(['printed', 'mixed', 'refused']),
+    }),
+    paperLinesMax,
+  ),
+  pages: integerSchema,
+  mixedPages: integerSchema,
+  refusedLines: integerSchema,
+});
+
+const agoSchema = v.pipe(integerSchema, v.maxValue(printingLimits.barMs));
+
+const boardSchema = v.strictObject({
+  paper: paperSchema,
+  /** Who has believed that it holds the lock, from and until how many ms ago; 0: it still does. */
+  beliefs: list(
+    v.strictObject({
+      member: replicaIdSchema,
+      spans: list(v.strictTuple([agoSchema, agoSchema]), printingLimits.spansMax),
+    }),
+    printingLimits.believersMax,
+  ),
+  /** The seats with a live session. */
+  here: list(replicaIdSchema, limits.votersMax),
+  /** How often each of them has renewed it. */
+  beats: list(integerSchema, limits.votersMax),
+  /** Who has waited longest for the lock, the rest of that one's wait, and how many wait in all. */
+  waiting: v.nullable(
+    v.strictObject({ first: replicaIdSchema, leftMs: integerSchema, count: integerSchema }),
+  ),
+  /** The last sender of a token that the lock did not have, while the printer ignores it (LK13). */
+  ignored: v.nullable(v.strictObject({ member: replicaIdSchema, token: tokenSchema })),
+});
+/** From the printer's tab to all. */
+export type PrinterBoard = Of<typeof boardSchema>;
+
+export const emptyBoard: PrinterBoard = {
+  paper: { lines: [], pages: 0, mixedPages: 0, refusedLines: 0 },
+  beliefs: [],
+  here: [],
+  beats: [],
+  waiting: null,
+  ignored: null,
+};
+
+/** `printer`: the `id` of the order that the sender follows. */
+export const printingMessageSchemas = [
+  v.strictObject({ type: v.literal('printerSlip'), printer: integerSchema, slip: slipSchema }),
+  v.strictObject({ type: v.literal('printerBoard'), printer: integerSchema, board: boardSchema }),
+] as const;
+export type PrintingMessage = Of<(typeof printingMessageSchemas)[number]>;
+
+export const isPrintingMessage = (message: { readonly type: string }): message is PrintingMessage =>
+  printingMessageSchemas.some(({ entries }) => entries.type.literal === message.type);
+
+/** What a person does at a desk. */
+export type DeskOrder =
+  | { readonly type: 'print' | 'cancel' | 'wake' }
+  /** The program will stop between its check and the printing of this line of its page, or of any later one (LK12). */
+  | { readonly type: 'sleep'; readonly line: number }
+  /** It wakes at the worst moment: when the next holder is in the middle of a page. */
+  | { readonly type: 'wakeOnNextPage' }
+  /** Opens the session. */
+  | { readonly type: 'arrive' };

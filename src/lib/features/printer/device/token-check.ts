@@ -1,0 +1,63 @@
+/**
+ * LK13: finds out whether the printer's highest token is one that the lock has given. It reads after a line has been
+ * printed or refused, so no line waits for it (LK9).
+ */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { lockStateOf, printerKey } from '#features/printer/program/text.ts';
+import { PollProgram, type Polled } from '#protocols/shared/programs/poll.ts';
+import type { ProgramRunner } from '#runtime/host/program-runner.ts';
+import type { PrintingDevice } from './device.ts';
+
+export interface DoubtedToken {
+  readonly token: number;
+  /** Who has just sent it; `null` if the printer has known it for longer. */
+  readonly from: MemberId | null;
+}
+
+/** Reads the lock once, through the log. The read begins now, and is repeated until it has an answer. */
+export function readLock(
+  device: PrintingDevice,
+  onText: (text: string | null) => void,
+): ProgramRunner<readonly string[], Polled> {
+  const reader = device.run(new PollProgram(device.ttl / 10), ({ value }) => {
+    reader.end();
+    onText(value);
+  });
+  reader.input([printerKey]);
+  return reader;
+}
+
+export class TokenCheck {
+  readonly #device: PrintingDevice;
+  readonly #onFalse: (doubted: DoubtedToken) => void;
+  #reader: ReturnType<typeof readLock> | null = null;
+  /** It came after the read had begun, so that read says nothing about it. */
+  #next: DoubtedToken | null = null;
+
+  /** @param onFalse called if the lock has a lower token. All other doubts are dropped then. */
+  constructor(device: PrintingDevice, onFalse: (doubted: DoubtedToken) => void) {
+    this.#device = device;
+    this.#onFalse = onFalse;
+  }
+
+  /** At most one read is in flight, however many lines come. */
+  doubt(doubted: DoubtedToken): void {
+    if (this.#reader) {
+      if (!this.#next || doubted.token > this.#next.token) this.#next = doubted;
+      return;
+    }
+    this.#reader = readLock(this.#device, (text) => {
+      const lock = lockStateOf(text);
+      const next = this.#next;
+      this.#reader = null;
+      this.#next = null;
+      // LKI1: tokens rise, and a take is committed before its first line is sent.
+      if (lock.type !== 'foreign' && lock.token < doubted.token) this.#onFalse(doubted);
+      else if (next) this.doubt(next);
+    });
+  }
+
+  close(): void {
+    this.#reader?.end();
+  }
+}

@@ -1,0 +1,27 @@
+/** Who waits for the lock, by its own word. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { PrinterBoard } from './messages.ts';
+
+/** A waiter says so every two seconds. After this many ms of silence, it no longer counts. */
+const silentMsMax = 5_000;
+
+export class Waiters {
+  /** In the order in which they began to wait. */
+  readonly #waiters = new Map<MemberId, { readonly heardAt: number; readonly takesAt: number }>();
+
+  /** @param waitsMs see `Slip` */
+  hear(member: MemberId, waitsMs: number | undefined, now: number): void {
+    if (waitsMs === undefined) this.#waiters.delete(member);
+    else this.#waiters.set(member, { heardAt: now, takesAt: now + waitsMs });
+  }
+
+  at(now: number): PrinterBoard['waiting'] {
+    for (const [member, { heardAt }] of this.#waiters) {
+      if (now - heardAt > silentMsMax) this.#waiters.delete(member);
+    }
+    const [oldest] = this.#waiters;
+    if (!oldest) return null;
+    const [first, { takesAt }] = oldest;
+    return { first, count: this.#waiters.size, leftMs: Math.round(Math.max(0, takesAt - now)) };
+  }
+}

@@ -1,0 +1,192 @@
+/** One member's desk in a room, and the printer if it is in this tab. `features/printer/simulation` does the same alone. */
+import * as v from 'valibot';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { hasLog } from '#protocols/shared/contract/protocol.ts';
+import { lockRules } from './program/rules.ts';
+import { timeToLiveOf } from './program/text.ts';
+import { protocolNamed } from '#protocols/registry.ts';
+import { PrintingDesk } from './device/desk.ts';
+import { tickMs, watchedPrefixes, type PrintingDevice } from './device/device.ts';
+import type { PrinterBoard, PrinterOrder, Slip } from './device/messages.ts';
+import { Office, officeMemorySchema, type OfficeDisk } from './device/office.ts';
+import type { TimerHandle } from '#runtime/tab/clock.ts';
+import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
+import { continues } from '#runtime/room/epoch/genesis.ts';
+import { runProgram } from '#runtime/room/programs.ts';
+import type { RoomSession, SessionNews } from '#runtime/room/session.ts';
+
+/** In ms: the board goes out this often if the paper has not changed, and without it the printer counts as gone. */
+const boardMs = 1_000;
+const silentMs = 6_000;
+
+const noteSchema = v.pipe(
+  v.string(),
+  v.parseJson(),
+  v.strictObject({ id: v.number(), memory: officeMemorySchema }),
+);
+
+/** The parts that serve one printer and one store. */
+interface Parts {
+  readonly desk: PrintingDesk;
+  readonly office: Office | null;
+  readonly ttl: number;
+  run: EpochRun;
+}
+
+/** It follows one order of the charter, and the switches of later orders with the same `id` and `tab`. */
+export class RoomPrinting {
+  /** The printer's newest; `null` before the first. */
+  board: PrinterBoard | null = null;
+  readonly #session: RoomSession;
+  readonly #order: PrinterOrder;
+  readonly #changed: () => void;
+  readonly #stopListening: () => void;
+  #parts: Parts | null = null;
+  #timer: TimerHandle;
+  #heardAt: number;
+  #told: { readonly paper: PrinterBoard['paper']; readonly at: number } | null = null;
+
+  /** @param changed called a few times a second */
+  constructor(session: RoomSession, order: PrinterOrder, changed: () => void) {
+    const { clock } = session.options;
+    this.#session = session;
+    this.#order = order;
+    this.#changed = changed;
+    this.#heardAt = clock.now();
+    this.#stopListening = session.listen((news) => this.#onNews(news));
+    if (session.run) this.#enter(session.run);
+    this.#timer = clock.setTimeout(() => this.#tick(), 0);
+  }
+
+  /** `null` before the first epoch, and under a protocol without a log. */
+  get desk(): PrintingDesk | null {
+    return this.#parts?.desk ?? null;
+  }
+
+  get isPrinterSilent(): boolean {
+    return this.#session.options.clock.now() - this.#heardAt > silentMs;
+  }
+
+  close(): void {
+    this.#stopListening();
+    this.#session.options.clock.clear(this.#timer);
+    this.#parts?.run.watch([]);
+    this.#closeParts();
+  }
+
+  #closeParts(): void {
+    this.#parts?.desk.close();
+    this.#parts?.office?.close();
+    this.#parts = null;
+  }
+
+  #onNews(news: SessionNews): void {
+    const { id, tab } = this.#order;
+    if (news.type === 'epoch') this.#enter(news.run);
+    if (news.type === 'watched') {
+      this.#parts?.desk.onWatch(news);
+      this.#parts?.office?.sight.addNews(news);
+    }
+    if (news.type === 'printerSlip' && news.printer === id) this.#onSlip(news.from, news.slip);
+    if (news.type === 'printerBoard' && news.printer === id && news.from === tab) {
+      this.#onBoard(news.board);
+    }
+  }
+
+  /** Programs go on in an epoch with the same store and the same T (LK7). */
+  #enter(run: EpochRun): void {
+    if (!hasLog(protocolNamed(run.genesis.protocol))) {
+      this.board = null;
+      return this.#closeParts();
+    }
+    const parts = this.#parts;
+    const ttl = timeToLiveOf(run.setting.timing);
+    if (parts && parts.ttl === ttl && continues(run.genesis, parts.run.genesis)) {
+      parts.run = run;
+      parts.desk.sight.onEpoch();
+      parts.office?.sight.onEpoch();
+    } else {
+      this.#closeParts();
+      this.#heardAt = this.#session.options.clock.now();
+      const device = this.#device(ttl);
+      const office = this.#order.tab === device.self ? new Office(device, this.#disk()) : null;
+      this.#parts = {
+        desk: new PrintingDesk(device, (slip) => this.#send(slip)),
+        office,
+        ttl,
+        run,
+      };
+    }
+    run.watch(watchedPrefixes);
+  }
+
+  #send(slip: Slip): void {
+    const { id: printer, tab } = this.#order;
+    if (tab === this.#session.id) this.#onSlip(tab, slip);
+    else this.#session.gossip.say(tab, { type: 'printerSlip', printer, slip });
+  }
+
+  /** In a lesson, only the players print. */
+  #onSlip(from: MemberId, slip: Slip): void {
+    const { conductor, run } = this.#session;
+    if (conductor === null || run?.membership.voters.includes(from)) {
+      this.#parts?.office?.onSlip(from, slip);
+    }
+  }
+
+  #onBoard(board: PrinterBoard): void {
+    this.board = board;
+    this.#heardAt = this.#session.options.clock.now();
+    this.desk?.onBoard(board);
+  }
+
+  #tick(): void {
+    const { options, conductor, gossip } = this.#session;
+    const { desk, office } = this.#parts ?? {};
+    const now = options.clock.now();
+    this.#timer = options.clock.setTimeout(() => this.#tick(), tickMs);
+    // In a lesson, a step says when sessions open.
+    if (conductor === null) desk?.perform({ type: 'arrive' });
+    desk?.tick();
+    if (office) {
+      office.tick();
+      const { board } = office;
+      this.#onBoard(board);
+      if (this.#told?.paper !== board.paper || now - this.#told.at >= boardMs) {
+        this.#told = { paper: board.paper, at: now };
+        gossip.tellAll({ type: 'printerBoard', printer: this.#order.id, board });
+      }
+    }
+    this.#changed();
+  }
+
+  #device(ttl: number): PrintingDevice {
+    const session = this.#session;
+    return {
+      self: session.id,
+      ttl,
+      rules: lockRules,
+      now: () => session.options.clock.wallClock(),
+      random: session.options.platform.random,
+      epoch: () => session.run?.genesis.epoch ?? 0,
+      seats: () => session.run?.membership.voters ?? [],
+      switches: () => session.charter?.printer ?? this.#order,
+      run: (program, output) => runProgram(session, program, { output }),
+    };
+  }
+
+  #disk(): OfficeDisk {
+    const { id } = this.#order;
+    const { tabNotes } = this.#session.options.platform;
+    const key = `synod-printer/${this.#session.id}`;
+    const note = v.safeParse(noteSchema, tabNotes.get(key));
+    return {
+      kept: note.success && note.output.id === id ? note.output.memory : null,
+      keep(memory) {
+        // An older state must not outlive a newer one that the browser has refused.
+        tabNotes.drop(key);
+        tabNotes.set(key, JSON.stringify({ id, memory }));
+      },
+    };
+  }
+}

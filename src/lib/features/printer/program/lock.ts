@@ -1,0 +1,190 @@
+/**
+ * A lock with a time to live, as a part of a program: LK1 to LK8, and LK14. Kubernetes elects its controllers this way
+ * (`client-go/tools/leaderelection`). In etcd and ZooKeeper the leader ends a lease; here the waiter does.
+ */
+import type { Result } from '#protocols/shared/contract/client.ts';
+import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import type {
+  Moment,
+  ProgramCommand,
+  ProgramEffect,
+  ProgramEvent,
+} from '#protocols/shared/programs/program.ts';
+import type { LockRules, Sighting } from './rules.ts';
+import { heldText, lockStateOf, tokenIn, tokenMax, type Held } from './text.ts';
+
+export interface LockSetting {
+  readonly key: string;
+  /** See `holderOf`. */
+  readonly holder: string;
+  /** T. */
+  readonly ttl: Ticks;
+  readonly rules: LockRules;
+}
+
+/** What a watch or a poll has found in a key. It may be old (WT5). */
+export interface KeySeen {
+  readonly type: 'seen';
+  readonly key: string;
+  readonly text: string | null;
+}
+
+/** A take or a renewal. */
+interface Claim {
+  readonly held: Held;
+  readonly sentAt: Ticks;
+}
+
+type Effects = readonly ProgramEffect<never>[];
+
+const timer = 'lock';
+
+export class Lock {
+  /** Its program sets this. The next {@link step} then takes the lock, or releases it. */
+  isWanted = false;
+  /** Whether it waits a random time before a take (LK8). */
+  waitsAtRandom = false;
+  readonly #setting: LockSetting;
+  #seen: Sighting | null = null;
+  /** The highest token in any text so far. A person may have deleted or overwritten that text. */
+  #highest = 0;
+  /** Its last successful claim, as long as no answer has shown another text. The lease may be over. */
+  #own: (Claim & { readonly until: Ticks }) | null = null;
+  /** Its last claim that no answer has shown. It may still execute: a copy can, even after a refusal. */
+  #claim: Claim | null = null;
+  /** The id of its one command in flight (LK3). */
+  #inFlight: number | null = null;
+  #sent = 0;
+  /** When it must read the key, because it does not know what became of a command. */
+  #readsAt: Ticks | null = null;
+  /** When an answer last showed the text of the key. */
+  #confirmedAt: Ticks = -Infinity;
+  /** How many claims in a row were answered after their lease had ended. */
+  #lateClaims = 0;
+  /** The random wait before a take (LK8), and the sighting for which it was drawn. */
+  #draw: { readonly for: Sighting; readonly endsAt: Ticks } | null = null;
+
+  constructor(setting: LockSetting) {
+    this.#setting = setting;
+  }
+
+  /** `null` before it knows anything of the key. */
+  get seen(): Sighting | null {
+    return this.#seen;
+  }
+
+  /** LK4: its token, and until when it holds the lock by its own clock; `null` if it does not at `now`. */
+  leaseAt(now: Ticks): { readonly token: number; readonly until: Ticks } | null {
+    const own = this.#own;
+    return own && now < own.until ? { token: own.held.token, until: own.until } : null;
+  }
+
+  /** LK14: whether it has the key, but the answers come too late for a lease. An election can delay one answer. */
+  get isTooSlow(): boolean {
+    return this.#own !== null && this.#lateClaims >= 2;
+  }
+
+  /** Takes in an event of its program. {@link step} must follow. */
+  hear(event: ProgramEvent<unknown>, now: Ticks): void {
+    if (event.type === 'answer' && event.id === this.#inFlight) this.#takeAnswer(event.result, now);
+    if (event.type === 'epoch') this.#enterEpoch(event, now);
+  }
+
+  /** Takes in what a watch has found. That may be older than the answers, so a holder believes only those. */
+  watched(text: string | null, now: Ticks): void {
+    if (!this.#own) this.#see(text, now);
+  }
+
+  /** Sends the command that is due, or sets the timer for it. */
+  step(moment: Moment): Effects {
+    if (!this.isWanted) {
+      this.#draw = null;
+      this.#lateClaims = 0;
+    }
+    if (this.#inFlight !== null) return [];
+    const next = this.#next(moment);
+    if (!next) return [{ type: 'clearTimer', timer }];
+    if (next.at > moment.now) return [{ type: 'setTimer', timer, ticks: next.at - moment.now }];
+    // LK4: a text that it has sent before counts from then.
+    if (next.claims && !isSame(next.claims, this.#claim?.held)) {
+      this.#claim = { held: next.claims, sentAt: moment.now };
+    }
+    // LK6: others may take the lock long before the answer to a release is back.
+    if (this.#own && !this.isWanted) this.#own = { ...this.#own, until: moment.now };
+    this.#inFlight = ++this.#sent;
+    return [{ type: 'send', id: this.#inFlight, command: next.command }];
+  }
+
+  /** The next command, and its time. */
+  #next(moment: Moment): { at: Ticks; command: ProgramCommand; claims?: Held } | null {
+    const { key, holder, ttl, rules } = this.#setting;
+    const read = { op: 'get', key } as const;
+    const own = this.#own;
+    const seen = this.#seen;
+    if (this.#readsAt !== null) return { at: this.#readsAt, command: read };
+    if (own && !this.isWanted)
+      return { at: moment.now, command: rules.releaseCommand(key, own.held) };
+    if (own) {
+      const claims = rules.renewed(own.held);
+      const value = heldText(claims);
+      const command = { op: 'cas', key, expected: heldText(own.held), value } as const;
+      return { at: own.sentAt + ttl / 4, command, claims };
+    }
+    if (!this.isWanted) return null;
+    if (!seen) return { at: moment.now, command: read };
+    const state = lockStateOf(seen.text);
+    // A holder renews twice in T/2. So it is gone, or the watch is silent and the lock may be free by now.
+    const doubtsAt = seen.since + ttl / 2;
+    if (state.type !== 'free' && this.#confirmedAt < doubtsAt)
+      return { at: doubtsAt, command: read };
+    const claims = { holder, token: (this.#highest % tokenMax) + 1, beat: 0 };
+    const ripeAt = state.type === 'free' ? seen.since : seen.since + ttl;
+    const at = this.#afterRandomWait(seen, Math.max(ripeAt, moment.now), moment.random);
+    return { at, command: rules.takeCommand(key, seen.text, claims), claims };
+  }
+
+  /** LK8: without this, all waiters ask at once, and all but one in vain. */
+  #afterRandomWait(seen: Sighting, from: Ticks, random: number): Ticks {
+    const { ttl } = this.#setting;
+    if (this.#draw?.for !== seen) {
+      this.#draw = { for: seen, endsAt: from + (this.waitsAtRandom ? (random * ttl) / 10 : 0) };
+    }
+    return this.#draw.endsAt;
+  }
+
+  /** An answer shows the text of the key after the command: also a mismatch does (LK7). */
+  #takeAnswer(result: Result, now: Ticks): void {
+    const { ttl, rules } = this.#setting;
+    this.#inFlight = null;
+    if (!result.ok && result.error !== 'cas-mismatch') {
+      this.#readsAt = now + ttl / 10;
+      return;
+    }
+    const claim = this.#claim;
+    if (claim && result.value === heldText(claim.held)) {
+      this.#own = { ...claim, until: rules.leaseEnd({ ...claim, answeredAt: now }, ttl) };
+      this.#claim = null;
+      this.#lateClaims = this.leaseAt(now) ? 0 : this.#lateClaims + 1;
+    } else if (this.#own && result.value !== heldText(this.#own.held)) this.#own = null;
+    this.#readsAt = null;
+    this.#confirmedAt = now;
+    this.#see(result.value, now);
+  }
+
+  /** LK7: an epoch that carries its data carries the lock. */
+  #enterEpoch({ isEmpty }: { readonly isEmpty: boolean }, now: Ticks): void {
+    if (this.#inFlight !== null || this.#own) this.#readsAt = now;
+    this.#inFlight = null;
+    if (!isEmpty) return;
+    this.#seen = null;
+    this.#own = null;
+    this.#claim = null;
+    this.#highest = 0;
+  }
+
+  #see(text: string | null, now: Ticks): void {
+    this.#seen = this.#setting.rules.sighted(this.#seen, text, now);
+    this.#highest = Math.max(this.#highest % tokenMax, tokenIn(text));
+  }
+}

@@ -1,0 +1,34 @@
+/** Lines, pages and the paper as data. Messages need these without the programs. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+
+export const linesPerPage = 5;
+
+/** The paper keeps so many lines. */
+export const paperLinesMax = 24;
+
+export interface PageLine {
+  /** Its place on its page, from 1 to {@link linesPerPage}. */
+  readonly number: number;
+  /** 0 without a lock. */
+  readonly token: number;
+}
+
+export interface SentLine extends PageLine {
+  readonly from: MemberId;
+}
+
+export interface PaperLine extends SentLine {
+  /** Counts all lines that have reached the printer, from 1. */
+  readonly place: number;
+  /** `mixed`: it was printed on a page that somebody else had begun. */
+  readonly fate: 'printed' | 'mixed' | 'refused';
+}
+
+export interface Paper {
+  /** The newest lines, oldest first. */
+  readonly lines: readonly PaperLine[];
+  /** A line with the number 1 begins a page. */
+  readonly pages: number;
+  readonly mixedPages: number;
+  readonly refusedLines: number;
+}

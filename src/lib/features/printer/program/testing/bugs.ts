@@ -1,0 +1,35 @@
+/** Classic mistakes in a lock. Each replaces one rule. */
+import type { ProgramCommand } from '#protocols/shared/programs/program.ts';
+import { lockRules, type LockRules } from '../rules.ts';
+import { heldText } from '../text.ts';
+
+export interface LockBug {
+  readonly name: string;
+  /** The invariant that finds it. */
+  readonly breaks: string;
+  readonly rules: LockRules;
+}
+
+const bug = (name: string, breaks: string, wrong: Partial<LockRules>): LockBug => ({
+  name,
+  breaks,
+  rules: { ...lockRules, ...wrong },
+});
+
+/** The interface of programs offers neither `put` nor `delete`, for the reasons that two of these bugs show. */
+const forbidden = (command: object): ProgramCommand => command as ProgramCommand;
+
+export const lockBugs: readonly LockBug[] = [
+  bug('lease-from-answer', 'LKI2', { leaseEnd: ({ answeredAt }, ttl) => answeredAt + 0.8 * ttl }),
+  bug('lease-without-margin', 'LKI2', { leaseEnd: ({ sentAt }, ttl) => sentAt + ttl }),
+  bug('take-by-put', 'LKI1', {
+    takeCommand: (key, _, held) => forbidden({ op: 'put', key, value: heldText(held) }),
+  }),
+  bug('release-deletes', 'LKI1', { releaseCommand: (key) => forbidden({ op: 'delete', key }) }),
+  bug('same-beat', 'LKI2', { renewed: (held) => held }),
+  bug('wait-never-restarts', 'LKI2', {
+    sighted: (before, text, now) =>
+      before?.text === text ? before : { text, since: before?.since ?? now },
+  }),
+  bug('fence-refuses-equal', 'LK10', { passesFence: (token, highest) => token > highest }),
+];

@@ -1,0 +1,60 @@
+/** All planted bugs of the printer: those of the lock's rules, and two in how the parts are put together. */
+import { lockRules } from '#features/printer/program/rules.ts';
+import { lockBugs } from '#features/printer/program/testing/bugs.ts';
+import { printerKey, tokenIn } from '#features/printer/program/text.ts';
+import type { Simulation } from '#runtime/simulator/simulation.ts';
+import type { PrintingOptions, SimulatedPrinting } from './printing.ts';
+
+export interface PrintingBug {
+  readonly name: string;
+  /** The invariant that finds it. */
+  readonly breaks: string;
+  /** `printing` exists by the first event. */
+  options(simulation: Simulation, printing: () => SimulatedPrinting): Partial<PrintingOptions>;
+}
+
+const readLock = { op: 'get', key: printerKey } as const;
+
+/** Instead of a fence, the printer asks "is this still the holder?", and then prints. The race has only moved. */
+const printerAsks: PrintingBug = {
+  name: 'printer-asks',
+  breaks: 'LKI3',
+  options: ({ clients }, printing) => ({
+    rules: { ...lockRules, passesFence: () => true },
+    carry: (_, slip, arrive) =>
+      clients.call(printing().officeClient, readLock, ({ value }) =>
+        arrive({ ...slip, lines: slip.lines.filter(({ token }) => token === tokenIn(value)) }),
+      ),
+  }),
+};
+
+/** The first person's watch is a `get` in a loop. Each value is right, but it does not know what it has missed. */
+const watchByGet: PrintingBug = {
+  name: 'watch-by-get',
+  breaks: 'LKI5',
+  options({ clients, queue }, printing) {
+    let last: string | null = null;
+    const read = (): boolean => {
+      clients.call(0, readLock, ({ value }) => {
+        const index = call?.index ?? 0;
+        const change = { type: 'change', index, key: printerKey, value } as const;
+        printing().onWatch(0, { events: value === last ? [] : [change], index });
+        last = value;
+        queue.after(printing().ttl / 10, read);
+      });
+      const call = clients.history.at(-1);
+      return true;
+    };
+    queue.after(1, () => {
+      printing().onWatch(0, { events: [{ type: 'gap', index: 0, values: [] }], index: 0 });
+      return read();
+    });
+    return { hasOwnFeeds: true };
+  },
+};
+
+export const printingBugs: readonly PrintingBug[] = [
+  ...lockBugs.map(({ name, breaks, rules }) => ({ name, breaks, options: () => ({ rules }) })),
+  printerAsks,
+  watchByGet,
+];

@@ -1,0 +1,137 @@
+/** Checks LKI1, LKI2, LKI3, LKI5 and LK10 from outside, by the true clock. `storm.ts` checks LKI4 and LKI6. */
+import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import { KeyValueStore } from '#protocols/shared/contract/state-machine.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import { lockStateOf, printerKey } from '#features/printer/program/text.ts';
+import type { WatchEvent } from '#protocols/shared/programs/watch.ts';
+import type { PrintingDesk } from '#features/printer/device/desk.ts';
+import { watchedPrefixes } from '#features/printer/device/device.ts';
+import type { OfficeMemory } from '#features/printer/device/office.ts';
+import type { Simulation } from '#runtime/simulator/simulation.ts';
+
+type Change = Extract<WatchEvent, { type: 'change' }>;
+
+/** LKI2 assumes that no clock is slower than 0.8 of another. Within this drift, in millionths, that holds. */
+export const driftMax = 110_000;
+
+export class PrintingChecker {
+  /** What a run has reached. */
+  readonly counts = { takes: 0, takeovers: 0, twoHolders: 0, printed: 0, refused: 0, gaps: 0 };
+  readonly #simulation: Simulation;
+  readonly #ttl: Ticks;
+  /** The watched keys, from the committed commands. A repeated `cas` finds no match, because no text returns (LK1). */
+  readonly #store = new KeyValueStore();
+  readonly #changes: Change[] = [];
+  #replayed = 0;
+  #token = 0;
+  /** When a clock was last seen beyond {@link driftMax}. */
+  #badClockAt = -Infinity;
+  #printed = { place: 0, highest: 0, known: 0 };
+  /** The index up to which each desk's watch was checked. */
+  readonly #watched = new WeakMap<PrintingDesk, number>();
+
+  constructor(simulation: Simulation, ttl: Ticks) {
+    this.#simulation = simulation;
+    this.#ttl = ttl;
+    let wasBad = false;
+    simulation.afterSteps(() => {
+      if (wasBad) this.#badClockAt = simulation.queue.now;
+      wasBad = this.#hasBadClock;
+    });
+  }
+
+  /** LKI2. To be called after each answer, because only an answer begins or extends a lease. */
+  checkHolders(desks: readonly PrintingDesk[]): void {
+    this.#replay();
+    const holders = desks.flatMap(({ token }, person) =>
+      token === null ? [] : `person ${person} with token ${token}`,
+    );
+    if (holders.length < 2) return;
+    this.counts.twoHolders++;
+    // A wait or a lease that a bad clock has measured is over 2 T later.
+    if (this.#hasBadClock || this.#simulation.queue.now < this.#badClockAt + 2 * this.#ttl) return;
+    this.#found('LKI2', `${holders.join(' and ')} hold the lock at once`);
+  }
+
+  /** LKI3 and LK10, for a printer with fencing. To be called whenever it stores something. */
+  checkPaper({ printer }: OfficeMemory): void {
+    const line = printer.paper.lines.at(-1);
+    const { place, highest, known } = this.#printed;
+    this.#printed = { place: line?.place ?? 0, highest, known: printer.highest ?? 0 };
+    if (!line || line.place === place) return;
+    if (line.fate === 'refused') {
+      this.counts.refused++;
+      if (line.token >= known) this.#found('LK10', `the newest token, ${line.token}, was refused`);
+      return;
+    }
+    this.counts.printed++;
+    this.#printed.highest = Math.max(highest, line.token);
+    if (line.token < highest) this.#found('LKI3', `token ${line.token} printed after ${highest}`);
+  }
+
+  /** LKI5 and WT3. To be called with the new events of each news of a watch. */
+  checkWatch(desk: PrintingDesk, events: readonly WatchEvent[]): void {
+    this.#replay();
+    const { index, values } = desk.sight.watch;
+    const gap = events.findLast(({ type }) => type === 'gap');
+    const from = gap?.index ?? this.#watched.get(desk) ?? -1;
+    if (gap && this.#watched.has(desk)) this.counts.gaps++;
+    this.#watched.set(desk, index);
+    const first = this.#changes.findLastIndex((change) => change.index <= from) + 1;
+    const due = this.#changes.slice(first).filter((change) => change.index <= index);
+    const told = events.filter((event) => event.index > from);
+    if (!isSame(told, due)) {
+      const indexes = (all: readonly WatchEvent[]) => all.map((one) => one.index).join(', ');
+      const text = `a watch told changes at [${indexes(told)}], but they were at [${indexes(due)}]`;
+      this.#found('LKI5', text);
+    }
+    if (!gap) return;
+    const past = this.#changes.filter((change) => change.index <= index);
+    const stored = new Map(past.map(({ key, value }) => [key, value]));
+    const keys = [...stored.keys(), ...values.keys()];
+    if (keys.some((key) => (stored.get(key) ?? null) !== (values.get(key) ?? null))) {
+      this.#found('LKI5', `after a gap, a watch has other values than the store at ${index}`);
+    }
+  }
+
+  get #hasBadClock(): boolean {
+    return this.#simulation.machines.some(
+      ({ deviceClock, driftMillionths }) =>
+        deviceClock.rate !== 1 || Math.abs(driftMillionths) > driftMax,
+    );
+  }
+
+  #replay(): void {
+    const { applied } = this.#simulation.watch;
+    while (this.#replayed < applied.length) {
+      const index = ++this.#replayed;
+      const { command, result } = applied[index - 1] ?? {};
+      if (!command || command.op === 'stop' || !result?.ok) continue;
+      if (!watchedPrefixes.some((prefix) => command.key.startsWith(prefix))) continue;
+      const before = this.#store.read(printerKey);
+      this.#store.apply(command, (write) =>
+        this.#changes.push({ type: 'change', index, ...write }),
+      );
+      if (command.key === printerKey) this.#checkTake(before, this.#store.read(printerKey));
+    }
+  }
+
+  /** LKI1: each take has a higher token than all before it. */
+  #checkTake(textBefore: string | null, text: string | null): void {
+    const before = lockStateOf(textBefore);
+    const after = lockStateOf(text);
+    if (after.type !== 'held') return;
+    const wasHeld = before.type === 'held';
+    if (wasHeld && before.holder === after.holder && before.token === after.token) return;
+    this.counts.takes++;
+    if (wasHeld) this.counts.takeovers++;
+    if (after.token <= this.#token) {
+      this.#found('LKI1', `${after.holder} took token ${after.token} after ${this.#token}`);
+    }
+    this.#token = after.token;
+  }
+
+  #found(id: string, text: string): void {
+    this.#simulation.watch.found([{ id, text }]);
+  }
+}

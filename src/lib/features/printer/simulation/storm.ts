@@ -1,0 +1,205 @@
+/**
+ * One seed of the printer under all faults: those of `npm run simulate` with its liars and tactics, bad disks and clocks,
+ * freezes, people who print, fall asleep and reload, slips that are late or lost, and a printer that loses its state.
+ * Afterwards it heals all, for LKI4 and LKI6.
+ */
+import type { Violation } from '#protocols/shared/checking/checker.ts';
+import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
+import type { ScriptAction } from '#protocols/shared/checking/schedule.ts';
+import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import { linesPerPage } from '#features/printer/program/paper.ts';
+import type { TraceEvent } from '#runtime/host/trace.ts';
+import type { Slip } from '#features/printer/device/messages.ts';
+import { faultsForPrograms } from '#runtime/simulator/faults/programs.ts';
+import { Random } from '#runtime/simulator/random.ts';
+import { runSeed } from '#runtime/simulator/run.ts';
+import type { Simulation } from '#runtime/simulator/simulation.ts';
+import type { PrintingBug } from './bugs.ts';
+import { checkedPrinting, type CheckedPrinting } from './checked.ts';
+import { driftMax, type PrintingChecker } from './checker.ts';
+import type { SimulatedPrinting } from './printing.ts';
+
+export interface StormOptions {
+  readonly harness: AnyHarness;
+  readonly nodes: number;
+  readonly seed: number;
+  readonly eventsMax: number;
+  readonly bug?: PrintingBug | null;
+}
+
+export interface StormOutcome {
+  readonly violation: Violation | null;
+  /** Events and counts end at the healing. `liars`: replicas that lied, or lost acknowledged writes. */
+  readonly events: number;
+  readonly counts: PrintingChecker['counts'] & { readonly liars: number };
+  /** From the end of a holder until a waiter had the lock, in T; `null` if the cluster did not recover (LKI4). */
+  readonly takeoverTtls: number | null;
+}
+
+export function runStorm(options: StormOptions): StormOutcome {
+  const { harness, nodes, seed, eventsMax } = options;
+  let storm!: Storm;
+  const onCreated = (simulation: Simulation): void => void (storm = new Storm(simulation, options));
+  const trace = (event: TraceEvent<unknown, unknown>): void => storm.printing.onEvent(event);
+  // One person has no replica, and the last client is the printer's.
+  const told = { ...faultsForPrograms(harness, seed), nodes, eventsMax, clients: nodes + 2 };
+  const { violation, events, liars } = runSeed({ harness, onCreated, trace }, told);
+  const counts = { ...storm.checker.counts, liars };
+  const takeoverTtls = violation ? null : storm.healAndTakeOver();
+  if (takeoverTtls !== null) storm.checkAtRest();
+  return { violation: violation ?? storm.simulation.watch.violation, events, counts, takeoverTtls };
+}
+
+class Storm implements CheckedPrinting {
+  readonly simulation: Simulation;
+  readonly printing: SimulatedPrinting;
+  readonly checker: PrintingChecker;
+  readonly #random: Random;
+  readonly #hasSessions: boolean;
+  #isOver = false;
+
+  constructor(simulation: Simulation, { nodes, seed, bug }: StormOptions) {
+    this.simulation = simulation;
+    this.#random = new Random(seed, 'storm');
+    this.#hasSessions = !bug;
+    const planted = bug?.options(simulation, () => this.printing);
+    const { printing, checker } = checkedPrinting(simulation, {
+      people: nodes + 1,
+      switches: { guard: 'fencing', waitsAtRandom: this.#random.chance(500) },
+      // The shortest T that the rules allow, so that the short faults of a run outlast it.
+      ttl: 4 * simulation.timing.clientRetryTicks,
+      ...planted,
+      // Whatever a bug does with a slip, any time may pass between that and the printing.
+      carry: (person, slip, arrive) => {
+        const delay = (passed: Slip): void => this.#delay(() => arrive(passed));
+        if (planted?.carry) planted.carry(person, slip, delay);
+        else delay(slip);
+      },
+    });
+    this.printing = printing;
+    this.checker = checker;
+    this.#arrive();
+    // Clocks as far apart as LKI2 allows.
+    for (const machine of this.#random.chance(500) ? simulation.machines : []) {
+      machine.drift(this.#random.pick([-driftMax, driftMax]));
+    }
+    this.#actLater();
+  }
+
+  /** Ends all faults, lets a holder's tab close, and measures how long the others wait. */
+  healAndTakeOver(): number | null {
+    const { machines, watch, queue, liars, idOf } = this.simulation;
+    const { desks, ttl } = this.printing;
+    this.#isOver = true;
+    this.#inject({ type: 'unfreeze' });
+    for (const machine of machines.keys()) {
+      if (liars.has(idOf(machine))) this.#inject({ type: 'turn', machine, behaviour: null });
+    }
+    this.#inject({ type: 'heal', core: machines.map((_, machine) => machine) });
+    for (const desk of desks) desk.perform({ type: 'wake' });
+    // Lost disks can leave the last voters without a quorum, and timeouts that have grown take long to expire.
+    const isDone = (): boolean => desks.every(({ phase }) => phase !== 'waiting');
+    if (!this.#awaitLock(isDone)) return null;
+    this.#runUntil(() => false, 2 * ttl);
+    for (const desk of desks) desk.perform({ type: 'print' });
+    const holder = (): number => desks.findIndex(({ token }) => token !== null);
+    if (!this.#awaitLock(() => holder() >= 0)) return null;
+    const endedAt = queue.now;
+    this.#inject({ type: 'vanish', client: holder() });
+    if (!this.#runUntil(() => holder() >= 0, 2 * ttl)) {
+      watch.found([{ id: 'LKI4', text: 'nobody has the lock 2 T after the end of its holder' }]);
+    }
+    return (queue.now - endedAt) / ttl;
+  }
+
+  /** LKI6, and that no watch has fallen silent. Only one desk keeps its tab open. */
+  checkAtRest(): void {
+    const { machines, watch, isFaulty } = this.simulation;
+    const { printing } = this;
+    if (!this.#hasSessions) return;
+    for (const client of machines.keys()) if (client > 0) this.#inject({ type: 'vanish', client });
+    this.#arrive(1);
+    const here = (): string => printing.office.sight.here.join();
+    if (!this.#runUntil(() => here() === machines[0]?.self, 3 * printing.ttl)) {
+      watch.found([{ id: 'LKI6', text: `after 3 T, the sessions are [${here()}]` }]);
+    }
+    for (const [person, { self, isUp }] of machines.entries()) {
+      const isLevel = () =>
+        printing.desks[person]?.sight.watch.index === printing.committedAt(person);
+      if (!isUp || isFaulty(self) || this.#runUntil(isLevel, printing.ttl)) continue;
+      watch.found([{ id: 'LKI5', text: `the watch of person ${person} stays behind its replica` }]);
+    }
+  }
+
+  /** Returns whether `isThere` holds in the end. If it does not although the cluster answers, the lock is stuck. */
+  #awaitLock(isThere: () => boolean): boolean {
+    const { clients, queue, watch } = this.simulation;
+    const { ttl } = this.printing;
+    if (this.#runUntil(isThere, 60 * ttl)) return true;
+    if (clients.waitingSince() > queue.now - ttl / 10 && !this.#runUntil(isThere, 20 * ttl)) {
+      watch.found([{ id: 'LKI4', text: 'the cluster answers, but a waiter never gets the lock' }]);
+    }
+    return false;
+  }
+
+  /** Opens the sessions of the first `seats` desks, unless they are open. */
+  #arrive(seats = this.simulation.machines.length): void {
+    if (!this.#hasSessions) return;
+    for (const desk of this.printing.desks.slice(0, seats)) desk.perform({ type: 'arrive' });
+  }
+
+  /** Some slips are lost, and some take longer than T. */
+  #delay(arrive: () => void): void {
+    const random = this.#random;
+    if (random.chance(50)) return;
+    this.#after(random.exponential(random.chance(100) ? this.printing.ttl : 20), arrive);
+  }
+
+  #actLater(): void {
+    this.#after(this.#random.exponential(this.printing.ttl / 6), () => {
+      if (this.#isOver) return;
+      this.#act();
+      this.#actLater();
+    });
+  }
+
+  #act(): void {
+    const random = this.#random;
+    const { desks, ttl } = this.printing;
+    const person = random.between(0, desks.length - 1);
+    const desk = desks[person];
+    const draw = random.between(1, 100);
+    if (draw <= 75) desk?.perform({ type: 'print' });
+    else if (draw <= 78) desk?.perform({ type: 'cancel' });
+    else if (draw <= 90) {
+      desk?.perform({ type: 'sleep', line: random.between(1, linesPerPage) });
+      this.#after(random.between(0, 4 * ttl), () => desk?.perform({ type: 'wake' }));
+    } else if (draw <= 93) this.#inject({ type: 'vanish', client: person });
+    else if (draw <= 95) this.printing.wipePrinter();
+    else if (draw <= 99) this.#arrive();
+    else {
+      this.#inject({ type: 'freeze' });
+      this.#after(random.between(0, 2 * ttl), () => this.#inject({ type: 'unfreeze' }));
+    }
+  }
+
+  #inject(action: ScriptAction): void {
+    this.simulation.inject({ ...action, at: this.simulation.queue.now });
+  }
+
+  #after(ticks: Ticks, run: () => void): void {
+    this.simulation.queue.after(ticks, () => {
+      run();
+      return true;
+    });
+  }
+
+  #runUntil(isThere: () => boolean, ticksMax: Ticks): boolean {
+    const { simulation } = this;
+    const end = simulation.queue.now + ticksMax;
+    while (!isThere() && simulation.queue.next <= end && !simulation.watch.violation) {
+      simulation.runNext();
+    }
+    return isThere();
+  }
+}

@@ -1,0 +1,47 @@
+<script lang="ts">
+  import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
+  import Choice from '#ui/base/kit/Choice.svelte';
+  import Explained from '#ui/base/kit/glossary/Explained.svelte';
+  import { setSubject } from '#ui/base/kit/glossary/subject.ts';
+  import GamePage from '#ui/base/site/GamePage.svelte';
+  import { PrinterAlone } from './alone.svelte.ts';
+  import PrinterTable from './PrinterTable.svelte';
+
+  /** The printer alone. The programs are the same under every protocol with a log. */
+  const offered: readonly ProtocolName[] = ['raft', 'zab', 'pbft'];
+  let protocol = $state<ProtocolName>('raft');
+  setSubject(() => 'programs');
+
+  async function open(name: ProtocolName): Promise<PrinterAlone> {
+    const harness = await protocolNamed(name).harness();
+    const seed = Math.floor(Math.random() * 2 ** 30);
+    return new PrinterAlone(harness, { guard: 'lock', waitsAtRandom: true }, seed);
+  }
+</script>
+
+<GamePage
+  title="The printer"
+  lead="Four people share one printer, and a lock says whose turn it is. Can you still mix two pages?"
+  game={open(protocol)}
+>
+  {#snippet table(alone)}<PrinterTable {alone} />{/snippet}
+  {#snippet choices()}
+    <span class="soft">Simulated in this page, under</span>
+    <div translate="no">
+      <Choice
+        label="Protocol"
+        options={offered.map((name) => protocolNamed(name).title)}
+        chosen={offered.indexOf(protocol)}
+        onChoose={(i) => (protocol = offered[i] ?? protocol)}
+      />
+    </div>
+  {/snippet}
+  {#snippet about()}
+    <Explained
+      text="The lock is one key, and each change of it is a cas, as in Kubernetes. A ticket is what others call a fencing token. In etcd and ZooKeeper the leader ends a lease; here the waiter does."
+    />
+    The lessons <a href="#/lessons/who-has-the-printer">Who has the printer?</a> and
+    <a href="#/lessons/who-is-here">Who is here?</a> go through it step by step. In
+    <a href="#/rooms">a room</a>, everybody prints from their own phone.
+  {/snippet}
+</GamePage>

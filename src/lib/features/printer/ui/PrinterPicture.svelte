@@ -1,0 +1,83 @@
+<script lang="ts">
+  import type { MemberId } from '#protocols/shared/contract/ids.ts';
+  import type { PrinterBoard } from '#features/printer/device/messages.ts';
+  import { fit } from '#ui/base/kit/fit.ts';
+  import PaperRoll from '#ui/cluster/scene/PaperRoll.svelte';
+  import BeliefBars from './BeliefBars.svelte';
+  import Sessions from './Sessions.svelte';
+  import { ignoredSentence, scenePaperOf, waitingSentence, type PrintingPeople } from './view.ts';
+
+  /** What the printer's tab knows: the paper, who believes that they hold the lock, and who is here. */
+  interface Props {
+    readonly board: PrinterBoard;
+    readonly people: PrintingPeople;
+    /** A lesson shows only its own part. */
+    readonly only?: 'paper' | 'sessions' | undefined;
+    /** Who is here by some people's own watches. */
+    readonly watches?: readonly { readonly title: string; readonly here: readonly MemberId[] }[];
+    readonly isWall?: boolean;
+  }
+  const { board, people, only, watches = [], isWall = false }: Props = $props();
+  const paper = $derived(scenePaperOf(board, people));
+  const waiting = $derived(waitingSentence(board, people));
+  const ignored = $derived(ignoredSentence(board, people));
+</script>
+
+<div class="printer" class:wall={isWall} class:names={only === 'sessions'} {@attach isWall && fit}>
+  {#if only !== 'sessions'}
+    {#if ignored}<p class="tone-fail" role="alert">{ignored}</p>{/if}
+    <PaperRoll {paper} />
+    <p class="waiting number">{waiting}</p>
+  {/if}
+  <div class="below">
+    {#if !only || board.beliefs.length > 0}<BeliefBars beliefs={board.beliefs} {people} />{/if}
+    {#if only !== 'paper'}
+      <Sessions title="Who is here" here={board.here} beats={only && board.beats} {people} />
+      {#each watches as { title, here }, i (i)}<Sessions {title} {here} {people} />{/each}
+    {/if}
+  </div>
+</div>
+
+<style>
+  .printer {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 0.8em;
+    align-content: start;
+    min-width: 0;
+    padding: 0.4em var(--edge, 0);
+    font-size: 0.85em;
+    line-height: 1.25;
+  }
+
+  .wall {
+    overflow: hidden;
+    font-size: max(var(--t-s), var(--fit, 1) * 1em);
+  }
+
+  .waiting {
+    min-height: 1lh;
+    margin-block: -0.3em;
+    font-weight: var(--semibold);
+  }
+
+  .below {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 18em), 1fr));
+    gap: 0.8em 2em;
+  }
+
+  /* A full room has 31 names, and they need more width than the bars. */
+  .wall:not(.names) .below:has(:global(li:nth-child(13))) {
+    grid-template-columns: minmax(0, 1fr) minmax(0, 2fr);
+  }
+
+  .names {
+    align-content: safe center;
+    font-size: 1.1em;
+  }
+
+  .names.wall {
+    font-size: max(var(--t-s), var(--fit, 1) * 2.2em);
+  }
+</style>

@@ -1,0 +1,170 @@
+/** What the screens of the printer show, in a room and alone, and their sentences. */
+import type { ClockRate } from '#protocols/shared/contract/device-clock.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { list } from '#protocols/shared/contract/words.ts';
+import { linesPerPage } from '#features/printer/program/paper.ts';
+import { isHolderOf, lockStateOf, printerKey, sessionKey } from '#features/printer/program/text.ts';
+import type { WatchEvent } from '#protocols/shared/programs/watch.ts';
+import type { ScenePaper } from '#runtime/hall/scene.ts';
+import type { DeskView } from '#features/printer/device/desk.ts';
+import type { DeskOrder, PrinterBoard, PrinterGuard } from '#features/printer/device/messages.ts';
+import { count } from '#ui/base/kit/words/amounts.ts';
+import { personColour } from '#ui/base/kit/colours.ts';
+
+export interface PrintingPeople {
+  /** In the order of the ring. */
+  readonly seats: readonly MemberId[];
+  /** Everybody who may hold the lock. */
+  readonly all: readonly MemberId[];
+  readonly nameOf: (id: MemberId) => string;
+}
+
+export interface DeskActions {
+  perform(order: DeskOrder): void;
+  setRate(rate: ClockRate): void;
+}
+
+export const guardWords: Readonly<Record<PrinterGuard, { title: string; text: string }>> = {
+  none: { title: 'No lock', text: 'Everybody prints at any time.' },
+  lock: { title: 'Lock', text: 'Only the holder of the lock prints. The printer trusts it.' },
+  fencing: {
+    title: 'Lock and fencing',
+    text: 'The printer refuses a ticket below the highest that it has seen.',
+  },
+};
+
+/** A number for `personColour` that is the same on all screens. Up to nine seats all have different colours. */
+export function colourNumberOf({ seats }: PrintingPeople, id: MemberId): number {
+  return seats.includes(id) ? seats.indexOf(id) : parseInt(id.slice(-2), 16);
+}
+
+export const fillOfPerson = (people: PrintingPeople, id: MemberId): string =>
+  personColour(colourNumberOf(people, id));
+
+export const scenePaperOf = ({ paper }: PrinterBoard, people: PrintingPeople): ScenePaper => ({
+  pages: paper.pages,
+  lines: paper.lines.map(({ from, ...line }) => ({
+    ...line,
+    name: people.nameOf(from),
+    colour: colourNumberOf(people, from),
+    isMarked: false,
+  })),
+});
+
+function holderName({ all, nameOf }: PrintingPeople, holder: string): string {
+  const member = all.find((id) => isHolderOf(id, holder));
+  return member ? nameOf(member) : 'Somebody who has left';
+}
+
+/** What the desk's program knows of the lock. */
+export function lockSentence({ lock }: DeskView, people: PrintingPeople): string {
+  if (!lock) return '';
+  const { state, unchangedMs } = lock;
+  if (state.type === 'free') return 'The lock is free.';
+  const who =
+    state.type === 'held'
+      ? `${holderName(people, state.holder)} holds the lock`
+      : 'Somebody has overwritten the lock';
+  return `${who}; unchanged for ${Math.floor(unchangedMs / 1_000)}\u00a0s.`;
+}
+
+/** The large sentence of a desk, and the one below it. */
+export function deskSentences(desk: DeskView, people: PrintingPeople): readonly [string, string] {
+  const { phase, line, lever, isPaused } = desk;
+  const ticket = line.token > 0 ? `You hold the printer: ticket ${line.token}` : 'You print';
+  if (isPaused)
+    return ['Your device is paused', 'Its program stands still, and its clock runs on.'];
+  if (lever === 'asleep') {
+    const checked = line.token > 0 ? 'has checked its lease, and ' : '';
+    return ['You are asleep', `Your program ${checked}prints line ${line.number} when it wakes.`];
+  }
+  switch (phase) {
+    case 'printing':
+      return [ticket, `Line ${line.number} of ${linesPerPage}`];
+    case 'waiting':
+      return ['You wait for the printer', lockSentence(desk, people)];
+    case 'lost':
+      return [
+        'Your lease has ended',
+        line.number > 0
+          ? `Your program noticed it after line ${line.number}.`
+          : 'The answers came too late for your clock. So your program gives the lock back.',
+      ];
+    case 'done':
+      return ['Your page is sent', lockSentence(desk, people)];
+    case 'idle':
+      return ['One printer for all', lockSentence(desk, people)];
+  }
+}
+
+/** A value is never shown as it is, because anybody can write any text into a key. */
+export function eventWords(event: WatchEvent, people: PrintingPeople): string {
+  if (event.type === 'gap') {
+    const keys = count(event.values.length, 'key');
+    return event.index === 0 ? 'the log begins' : `gap: only the newest values of ${keys}`;
+  }
+  const owner = people.all.find((id) => sessionKey(id) === event.key);
+  const state = lockStateOf(event.value);
+  const what = event.key === printerKey ? 'the lock' : 'a session';
+  if (state.type === 'foreign') return `somebody has overwritten ${what}`;
+  if (state.type === 'free') {
+    return owner ? `the session of ${people.nameOf(owner)} ends` : `${what} is free`;
+  }
+  const name = holderName(people, state.holder);
+  if (state.beat > 0) return `${name} renews ${what}, beat ${state.beat}`;
+  return owner ? `${name} opens a session` : `${name} takes ${what}, ticket ${state.token}`;
+}
+
+/** Who believes now that it holds the lock. */
+export function holdersSentence({ beliefs }: PrinterBoard, { nameOf }: PrintingPeople): string {
+  const names = beliefs
+    .filter(({ spans }) => spans.some(([, toAgo]) => toAgo === 0))
+    .map(({ member }) => nameOf(member));
+  if (names.length === 0) return 'Nobody holds the printer.';
+  return names.length === 1
+    ? `${names[0]} holds the printer.`
+    : `${list(names)} each believe that they hold the printer.`;
+}
+
+export function paperSentence({ paper }: PrinterBoard): string {
+  const { pages, mixedPages, refusedLines } = paper;
+  const refused = refusedLines > 0 ? `, ${count(refusedLines, 'line')} refused` : '';
+  return `${count(pages, 'page')}, ${mixedPages} mixed${refused}.`;
+}
+
+/** Empty if nobody waits. */
+export function waitingSentence({ waiting }: PrinterBoard, { nameOf }: PrintingPeople): string {
+  if (!waiting) return '';
+  const { first, count: all, leftMs } = waiting;
+  const who =
+    all === 1 ? `${nameOf(first)} waits` : `${nameOf(first)} and ${count(all - 1, 'other')} wait`;
+  if (leftMs === 0) return `${who} for the lock.`;
+  return `${who}. Without a renewal, the lock passes on in ${Math.ceil(leftMs / 1_000)}\u00a0s.`;
+}
+
+/** What became of the last line with an old ticket. Empty if the newest page has none. */
+export function lateLineSentence({ paper }: PrinterBoard, { nameOf }: PrintingPeople): string {
+  const begun = paper.lines.findLastIndex(({ number, fate }) => number === 1 && fate === 'printed');
+  const late = paper.lines.slice(begun + 1).findLast(({ fate }) => fate !== 'printed');
+  if (!late || late.token === 0) return '';
+  const line = `Line ${late.number} of ${nameOf(late.from)}, with ticket ${late.token},`;
+  return late.fate === 'mixed' ? `${line} is on a wrong page.` : `${line} was refused.`;
+}
+
+/** Empty if the printer ignores nobody. */
+export function ignoredSentence({ ignored }: PrinterBoard, { nameOf }: PrintingPeople): string {
+  if (!ignored) return '';
+  const name = nameOf(ignored.member);
+  return `${name} sent ticket ${ignored.token}, which the lock does not have. The printer ignores ${name} for a minute.`;
+}
+
+type Span = readonly [fromAgo: number, toAgo: number];
+
+/** The times in `span` at which somebody else believed the same. */
+export function overlapsOf(span: Span, others: readonly Span[]): readonly Span[] {
+  // The release and the next take are reported over different links, so a moment of overlap means nothing.
+  const leastMs = 300;
+  return others
+    .map(([from, to]): Span => [Math.min(from, span[0]), Math.max(to, span[1])])
+    .filter(([from, to]) => from - to > leastMs);
+}

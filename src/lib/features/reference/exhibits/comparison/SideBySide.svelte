@@ -1,0 +1,133 @@
+<script lang="ts">
+  import { list } from '#protocols/shared/contract/words.ts';
+  import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
+  import { pauses } from '#runtime/budget/time.ts';
+  import { measure, type Measures } from './comparison.ts';
+  import { faults } from './faults.ts';
+  import {
+    columnOf,
+    comparable,
+    presets,
+    rowTitles,
+    seeds,
+    comparableSizes,
+    type ComparisonCell,
+    type Comparison,
+  } from './side-by-side.ts';
+  import Choice from '#ui/base/kit/Choice.svelte';
+  import Fold from '#ui/base/kit/Fold.svelte';
+  import Page from '#ui/base/site/Page.svelte';
+  import SideBySideTable from './SideBySideTable.svelte';
+  import SingleDecisions from './SingleDecisions.svelte';
+
+  /** Plays one script under several protocols, and lets people change all three: script, size and protocols. */
+  interface Props {
+    readonly comparison: Comparison;
+    readonly onChange: (next: Comparison) => void;
+  }
+  const { comparison, onChange }: Props = $props();
+  const { fault, nodes, protocols } = $derived(comparison);
+  const titles = $derived(protocols.map((name) => protocolNamed(name).title));
+  const leaderless = $derived(
+    protocols.map(protocolNamed).filter(({ terms }) => !terms.legend.leader),
+  );
+  const sizes = $derived(comparableSizes(protocols));
+  const change = (part: Partial<Comparison>) => onChange({ ...comparison, ...part });
+
+  let columns = $state.raw<readonly (readonly ComparisonCell[])[]>([]);
+  let hasFailed = $state(false);
+
+  $effect(() => {
+    columns = [];
+    hasFailed = false;
+    play(comparison).catch(() => (hasFailed = true));
+  });
+
+  /** Ends early if something else is chosen meanwhile. */
+  async function play(played: Comparison) {
+    const pause = pauses();
+    for (const name of played.protocols) {
+      const harness = await protocolNamed(name).harness();
+      const runs: Measures[] = [];
+      for (const seed of seeds) {
+        const work = measure(harness, { ...played, seed });
+        let next = work.next();
+        for (; !next.done && played === comparison; next = work.next()) await pause();
+        if (!next.done || played !== comparison) return;
+        runs.push(next.value);
+      }
+      columns = [...columns, columnOf(runs)];
+    }
+  }
+
+  function turn(name: ProtocolName) {
+    const isOn = protocols.includes(name);
+    change({ protocols: isOn ? protocols.filter((one) => one !== name) : [...protocols, name] });
+  }
+</script>
+
+<Page title="Side by side" section="protocols">
+  <div class="choices">
+    <Choice
+      label="Usual protocols"
+      options={presets.map(({ title }) => title)}
+      chosen={presets.findIndex((one) => `${one.protocols}` === `${protocols}`)}
+      onChoose={(i) => change(presets[i] ?? {})}
+    />
+    <Choice
+      label="Script"
+      options={faults.map(({ title }) => title)}
+      chosen={faults.indexOf(fault)}
+      onChoose={(i) => change({ fault: faults[i] ?? fault })}
+    />
+    <Choice
+      label="Replicas"
+      options={sizes.map((n) => `n = ${n}`)}
+      chosen={sizes.indexOf(nodes)}
+      onChoose={(i) => change({ nodes: sizes[i] ?? nodes })}
+    />
+  </div>
+  <Fold title="Protocols" chosen="{list(titles)}.">
+    <div class="chips" role="group" aria-label="Protocols">
+      {#each comparable as name (name)}
+        {@const checked = protocols.includes(name)}
+        {@const disabled = checked && protocols.length === 1}
+        <label>
+          <input type="checkbox" {checked} {disabled} onchange={() => turn(name)} />
+          {protocolNamed(name).title}
+        </label>
+      {/each}
+    </div>
+  </Fold>
+  <p class="script">
+    A client writes ten commands a second to {nodes} replicas. <strong>{fault.text}</strong> Every
+    message takes 0.1 s: one delay. Timeouts may be random, so each protocol plays this {seeds.length}
+    times in the simulator. Press a figure to see its run.
+    {#each fault.does === 'slow' ? [] : leaderless as { title } (title)}
+      {title} has no leader: where the script needs one, it takes the first replica.
+    {/each}
+  </p>
+  <SideBySideTable {titles} rows={rowTitles} {columns} />
+  <p class="small soft" role="status">
+    {#if hasFailed}The protocols could not be loaded.
+    {:else if columns.length < titles.length}Simulating {titles[columns.length]}…
+    {:else}All figures were measured just now. They describe Synod’s implementations. A replica
+      waits 1.5 s for its leader, or up to 3 s if its protocol draws that time at random.{/if}
+  </p>
+  <Fold title="Protocols without clients" chosen="single decisions.">
+    <SingleDecisions {nodes} />
+  </Fold>
+</Page>
+
+<style>
+  .choices {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--s2) var(--s4);
+    margin: var(--s3) 0 var(--s2);
+  }
+
+  p {
+    margin: var(--s3) 0;
+  }
+</style>

@@ -1,0 +1,206 @@
+/** What is compared, as an address, and the table that comes of it. */
+import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import { seconds } from '#protocols/shared/contract/words.ts';
+import {
+  compared,
+  comparedWithLiars,
+  comparedWithoutConsensus,
+  protocolNamed,
+  protocolNames,
+  type ProtocolName,
+} from '#protocols/registry.ts';
+import { scriptLink } from '#runtime/simulator/scripts/script-link.ts';
+import { delayTicks, type Buyer, type Measures, type Messages } from './comparison.ts';
+import { faults, lastCar, type Fault } from './faults.ts';
+import { nameIn } from '#ui/screens/alone/words.ts';
+
+/** The script writes commands, so it needs clients. */
+export const comparable = protocolNames.filter((name) => !protocolNamed(name).instances);
+
+/** Timeouts are random, so each protocol plays the script with each of these. */
+export const seeds = [1, 2, 3, 4, 5];
+
+export interface Comparison {
+  readonly fault: Fault;
+  readonly nodes: number;
+  readonly protocols: readonly ProtocolName[];
+}
+
+/** The usual choices, each by the faults that its protocols tolerate. */
+export const presets = [
+  { title: 'Against crashes', nodes: 5, protocols: compared },
+  { title: 'Against liars', nodes: 4, protocols: comparedWithLiars },
+  {
+    title: 'With and without consensus',
+    nodes: 5,
+    protocols: comparedWithoutConsensus,
+    fault: lastCar,
+  },
+] as const;
+
+/** The numbers of replicas with which all of `protocols` work. */
+export const comparableSizes = (protocols: readonly ProtocolName[]): number[] =>
+  [3, 4, 5, 7].filter((n) => protocols.every((name) => n >= protocolNamed(name).votersMin));
+
+export const comparisonAddress = ({ fault, nodes, protocols }: Comparison): string =>
+  `#/compare/${fault.name}/${nodes}/${protocols.join(',')}`;
+
+/** Reads what follows `#/compare/`. A part that is missing or impossible gets its default. */
+export function comparisonAt(path: string): Comparison {
+  const [name, size, names = ''] = path.split('/');
+  const known = comparable.filter((one) => names.split(',').includes(one));
+  const protocols = known.length > 0 ? known : compared;
+  const nodes = comparableSizes(protocols).find((n) => n >= Number(size)) ?? 5;
+  return { fault: faults.find((one) => one.name === name) ?? faults[0], nodes, protocols };
+}
+
+export interface Figure {
+  readonly text: string;
+  /** Opens the run at the moment that shows the figure. */
+  readonly href: string | null;
+}
+
+export interface ComparisonCell extends Figure {
+  /** For its bar. */
+  readonly amount?: number;
+  /** What the figure consists of. */
+  readonly parts?: readonly string[];
+  /** The same figure in each of the runs. */
+  readonly all?: readonly Figure[];
+  readonly tone?: 'ok' | 'fail';
+}
+
+interface Row {
+  readonly title: string;
+  readonly about: string;
+  /** @param runs all runs, by the length of their longest stop */
+  cell(median: Measures, runs: readonly Measures[]): ComparisonCell;
+}
+
+const figure = ({ script }: Measures, text: string, at: Ticks): Figure => ({
+  text,
+  href: scriptLink({ ...script, until: at }),
+});
+const stopOf = (run: Measures): ComparisonCell => ({
+  ...figure(run, seconds(run.stop.ticks), run.stop.at),
+  amount: run.stop.ticks,
+});
+const meanwhileOf = (run: Measures): ComparisonCell => ({
+  ...figure(run, `${run.meanwhile.commands}`, run.meanwhile.at),
+  amount: run.meanwhile.commands,
+});
+const rounded = (value: number): number => Number(value.toFixed(1));
+
+function delays(ticks: Ticks): string {
+  if (!Number.isFinite(ticks)) return 'never';
+  const amount = rounded(ticks / delayTicks);
+  return amount === 1 ? '1 delay' : `${amount} delays`;
+}
+
+function messages(run: Measures, { at, byName }: Messages): ComparisonCell {
+  const all = Object.entries(byName);
+  const sum = all.reduce((total, [, count]) => total + count, 0);
+  const parts = all.map(([name, count]) => `${rounded(count)} ${name}`);
+  return { ...figure(run, `${rounded(sum)}`, at), amount: sum, parts };
+}
+
+export function medianOf(cells: readonly ComparisonCell[]): ComparisonCell {
+  const all = cells.toSorted((a, b) => (a.amount ?? 0) - (b.amount ?? 0));
+  return { ...(all[all.length >> 1] as ComparisonCell), all };
+}
+
+const failures: readonly (readonly [keyof Measures['held'], string])[] = [
+  ['invariants', 'An invariant is violated'],
+  ['linearizable', 'No order explains the answers: they are not linearizable'],
+  ['judged', 'The answers are not shown to be linearizable'],
+  ['answered', 'A command has no answer'],
+  ['equal', 'The replicas end with different states'],
+];
+
+const onlyByLuck = `Linearizable only because this script reads nothing, and writes each key once. Try “${lastCar.title}”`;
+
+function buyerWords({ hasCar, waitedTicks }: Buyer, place: number): string {
+  const buyer = `The buyer on the ${place === 0 ? 'smaller' : 'larger'} side`;
+  if (waitedTicks === null) return `${buyer} got no answer`;
+  return `${buyer} ${hasCar ? 'got the car' : 'was refused'} after ${seconds(waitedTicks)}`;
+}
+
+const rows: readonly Row[] = [
+  {
+    title: 'What held',
+    about: 'invariants; linearizable answers to all commands; equal states at the end',
+    cell(median, runs) {
+      const failed = runs.find(({ held }) => Object.values(held).includes(false));
+      const run = failed ?? median;
+      const parts = failures.flatMap(([name, text]) => (run.held[name] ? [] : text));
+      parts.push(...run.buyers.map(buyerWords));
+      const { isUnordered } = protocolNamed(run.script.protocol as ProtocolName);
+      if (isUnordered && !failed) parts.push(onlyByLuck);
+      const shown = figure(run, failed ? 'Not all' : 'All, in every run', run.script.until);
+      return { ...shown, parts, tone: failed ? 'fail' : 'ok' };
+    },
+  },
+  {
+    title: 'Longest stop',
+    about: 'the longest time in which no new command is executed: the median, then each run',
+    cell: (_, runs) => medianOf(runs.map(stopOf)),
+  },
+  {
+    title: 'All stops',
+    about: 'all times of more than 1.5 s without a new command, added up',
+    cell(run) {
+      const amount = run.stops.reduce((sum, { ticks }) => sum + ticks, 0);
+      const { at } = run.stops.at(-1) ?? run.stop;
+      const parts = [run.stops.length === 1 ? '1 stop' : `${run.stops.length} stops`];
+      return { ...figure(run, seconds(amount), at), amount, parts };
+    },
+  },
+  {
+    title: 'Commands during the fault',
+    about: 'executed while it lasts: the median, then each run',
+    cell: (_, runs) => medianOf(runs.map(meanwhileOf)),
+  },
+  {
+    title: 'Leader',
+    about: 'before the fault, and after the longest stop',
+    cell(run) {
+      const names = run.leaders.map((i) => (i < 0 ? 'nobody' : nameIn(run.script, i)));
+      const text = run.takesTurns ? 'all in turn' : [...new Set(names)].join(', then ');
+      return figure(run, text, run.stop.at + run.stop.ticks);
+    },
+  },
+  {
+    title: 'Messages to recover',
+    about:
+      'until the longest stop ends; only kinds that were not sent before the fault: the median, then each run',
+    cell: (_, runs) => medianOf(runs.map((run) => messages(run, run.extra))),
+  },
+  {
+    title: 'Messages for a command in a stream',
+    about:
+      'before the fault: one reaches the leader after each round trip, and some may share a batch; without heartbeats',
+    cell: (run) => messages(run, run.streamed),
+  },
+  {
+    title: 'Messages for a single command',
+    about: 'before the fault: no other command follows it',
+    cell: (run) => messages(run, run.alone),
+  },
+  {
+    title: 'Delays for that command',
+    about: 'from its arrival until the first replica executes it',
+    cell: (run) => ({
+      ...figure(run, delays(run.alone.firstTicks), run.alone.at),
+      amount: run.alone.firstTicks,
+      parts: [`All replicas: ${delays(run.alone.allTicks)}`],
+    }),
+  },
+];
+
+export const rowTitles: readonly Pick<Row, 'title' | 'about'>[] = rows;
+
+/** The cells of one protocol, row by row. */
+export function columnOf(runs: readonly Measures[]): ComparisonCell[] {
+  const sorted = runs.toSorted((a, b) => a.stop.ticks - b.stop.ticks);
+  return rows.map((row) => row.cell(sorted[sorted.length >> 1] as Measures, sorted));
+}

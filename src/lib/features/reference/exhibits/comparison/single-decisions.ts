@@ -1,0 +1,60 @@
+/** The protocols without a log, side by side: each decides one instance, with all replicas or without the last. */
+import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
+import { stepsAt, type Script } from '#protocols/shared/checking/schedule.ts';
+import { protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
+import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
+import { scriptLink } from '#runtime/simulator/scripts/script-link.ts';
+import { delayTicks } from './comparison.ts';
+import { alone } from '#ui/screens/alone/scenarios.ts';
+import { medianOf, seeds, type ComparisonCell } from './side-by-side.ts';
+
+/** A run that has not decided by then counts as undecided. */
+const patienceTicks = 60_000;
+
+export const deciders = (nodes: number): ProtocolName[] =>
+  protocolNames.filter((name) => {
+    const { instances, votersMin } = protocolNamed(name);
+    return instances && nodes >= votersMin;
+  });
+
+export const decisionRows = [
+  { title: 'Messages for a decision', about: 'the median, then each run' },
+  { title: 'Delays for a decision', about: 'until all have decided' },
+  { title: 'Delays if the last seat has crashed', about: 'until all others have decided' },
+];
+
+function decide(harness: AnyHarness, nodes: number, seed: number, crashed: readonly number[]) {
+  const { script: base } = alone(harness.protocol.name as ProtocolName, { nodes }).scenario;
+  const network = { ...base.world.network, delayMin: delayTicks, delayMean: 0 };
+  const world = { ...base.world, seed, network, disk: { ...base.world.disk, delayMin: 0 } };
+  const crashes = crashed.map((machine) => ({ type: 'crash', machine, write: 'lost' }) as const);
+  const script: Script = { ...base, world, steps: [...stepsAt(0, ...crashes), ...base.steps] };
+  let messages = 0;
+  const playback = playbackOf(script, harness, {
+    trace({ replica, effects }) {
+      for (const effect of effects) {
+        if (effect.type === 'send') messages += effect.to.filter((id) => id !== replica).length;
+      }
+    },
+  });
+  const { simulation } = playback;
+  const isDecided = () =>
+    simulation.machines.every((_, i) => crashed.includes(i) || simulation.summary(i)?.commitIndex);
+  simulation.start();
+  while (!isDecided() && playback.next < patienceTicks) playback.runNext();
+  const until = simulation.queue.now;
+  const href = scriptLink({ ...script, until });
+  const delays = Math.round(until / delayTicks);
+  const problem = simulation.watch.violation ? 'wrong' : isDecided() ? null : 'never';
+  const time: ComparisonCell = problem
+    ? { text: problem, href, tone: 'fail' }
+    : { text: `${delays}`, href, amount: delays };
+  return { messages: { text: `${messages}`, href, amount: messages }, time };
+}
+
+/** The cells of one protocol, row by row. */
+export function decisionColumn(harness: AnyHarness, nodes: number): ComparisonCell[] {
+  const whole = seeds.map((seed) => decide(harness, nodes, seed, []));
+  const hurt = seeds.map((seed) => decide(harness, nodes, seed, [nodes - 1]).time);
+  return [whole.map(({ messages }) => messages), whole.map(({ time }) => time), hurt].map(medianOf);
+}

@@ -1,0 +1,170 @@
+<script lang="ts">
+  import { tick } from 'svelte';
+  import {
+    possibleMoves,
+    decisionOf,
+    endingsOf,
+    loopOf,
+    playerNames,
+    newGame,
+    play,
+    playSplitter,
+    type Coin,
+    type Game,
+  } from './game.ts';
+  import { sentenceOf, verdictOf } from './words.ts';
+  import Choice from '#ui/base/kit/Choice.svelte';
+  import Page from '#ui/base/site/Page.svelte';
+  import Choices from './Choices.svelte';
+  import Lamps from './Lamps.svelte';
+  import Score from './Score.svelte';
+  import Triangle from './Triangle.svelte';
+
+  /** The impossibility result of Fischer, Lynch and Paterson as a game, and the coin that escapes it. */
+  const coins: readonly Coin[] = ['off', 'on'];
+  const flip = () => (Math.random() < 0.5 ? 0 : 1);
+  const movesOf = ({ phases }: Game) => phases.flatMap(({ moves }) => moves);
+
+  let game = $state.raw(newGame('off'));
+  let told = $state.raw<readonly string[]>([]);
+  let scores = $state.raw<readonly number[]>([]);
+  let again: HTMLElement;
+  const [next] = $derived(possibleMoves(game));
+  const verdict = $derived(verdictOf(game));
+
+  async function advance(to: Game) {
+    told = movesOf(to).slice(movesOf(game).length).map(sentenceOf);
+    game = to;
+    if (!decisionOf(to)) return;
+    if (to.coin === 'on') scores = [...scores, to.phases.length];
+    await tick();
+    again.focus();
+  }
+
+  function begin(coin: Coin) {
+    game = newGame(coin);
+    told = [];
+  }
+
+  function turnCoinOn() {
+    begin('on');
+    again.focus();
+  }
+
+  function playMany() {
+    const games = Array.from({ length: 100 }, () => playSplitter(newGame('on'), flip));
+    scores = [...scores, ...games.map(({ phases }) => phases.length)];
+  }
+</script>
+
+<Page title="You are the network" section="learn">
+  <div class="top row wrap spread">
+    <p>
+      Keep three replicas from agreeing on tea or soup. Each reports what it wants. Two equal
+      reports make a proposal, and two equal proposals a decision. One replica may be down, so each
+      waits for only one other. You choose which.
+    </p>
+    <Choice
+      label="Coin"
+      options={coins.map((coin) => `Coin ${coin}`)}
+      chosen={coins.indexOf(game.coin)}
+      onChoose={(i) => begin(coins[i] ?? 'off')}
+    />
+  </div>
+  <div class="game stack">
+    <section class="goal row wrap spread surface" aria-label="How it stands" aria-live="polite">
+      <div>
+        <strong class="title">{verdict.title}</strong>
+        <p class="small">{verdict.text}</p>
+      </div>
+      <Lamps endings={endingsOf(game)} size={44} />
+    </section>
+    <section class="picture surface" aria-label="The replicas"><Triangle {game} /></section>
+    <section class="surface" aria-label="Your move">
+      {#if next}
+        <h2>Phase {game.phases.length}: whose {next.step} reaches {playerNames[next.to]} first?</h2>
+        <Choices {game} onChoose={(move) => advance(play(game, move, flip))} />
+      {/if}
+      <div class="more row wrap">
+        {#if next}
+          <button
+            type="button"
+            onclick={() => advance(playSplitter(game, flip, game.phases.length))}
+          >
+            Play this phase for me
+          </button>
+        {/if}
+        <button
+          bind:this={again}
+          class:primary={!next}
+          type="button"
+          onclick={() => begin(game.coin)}
+        >
+          New game
+        </button>
+        {#if loopOf(game)}
+          <button class="primary" type="button" onclick={turnCoinOn}>Turn the coin on</button>
+        {:else if game.coin === 'on'}
+          <button type="button" onclick={playMany}>Play 100 games for me</button>
+        {/if}
+      </div>
+    </section>
+    <section class="told surface" aria-label="What happened">
+      <h2>What happened</h2>
+      <ol class="small" aria-live="polite">
+        {#each told as sentence, i (i)}<li>{sentence}</li>{:else}<li>
+            Ana and Ben want tea, and Eva wants soup.
+          </li>{/each}
+      </ol>
+    </section>
+    <section class="surface" aria-label="Score"><Score {game} {scores} /></section>
+  </div>
+  <p class="small soft after">
+    Fischer, Lynch and Paterson proved in 1985 that the network can do this to every deterministic
+    protocol that tolerates a crash. The game runs the rules of Ben-Or’s protocol, and the lamps
+    come from trying every order of messages. Next: <a href="#/lessons/toss-for-it">the lesson</a>,
+    or
+    <a href="#/alone/benor">a whole cluster</a>.
+  </p>
+</Page>
+
+<style>
+  .top p,
+  .goal > div {
+    flex: 1 1 18rem;
+    max-width: 46rem;
+  }
+
+  .game {
+    margin: var(--s2) 0;
+  }
+
+  section {
+    min-width: 0;
+    padding: var(--s2) var(--s3);
+  }
+
+  .game section :global(h2) {
+    margin: var(--s2) 0;
+    font-size: var(--t-m);
+  }
+
+  .title {
+    font-size: var(--t-l);
+  }
+
+  .more {
+    margin: var(--s2) 0 var(--s1);
+  }
+
+  @media (--not-narrow) {
+    .game {
+      grid-template-columns: 2fr 3fr;
+    }
+
+    .picture {
+      grid-area: 1 / 1 / 3;
+      align-content: center;
+    }
+  }
+</style>

@@ -1,0 +1,114 @@
+<script lang="ts">
+  import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
+  import type { Guide } from '#protocols/shared/contract/guide.ts';
+  import { scriptLink } from '#runtime/simulator/scripts/script-link.ts';
+  import Choice from '#ui/base/kit/Choice.svelte';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import { flowFaultsOf, recordFlow, type FlowFault } from './flow.ts';
+  import { faultTitle, lanesOf, meaningsIn } from './flow-words.ts';
+  import FlowDiagram from './FlowDiagram.svelte';
+
+  /** One decision of the protocol, with or without a fault. The page simulates it when it is chosen. */
+  const { harness, guide }: { harness: AnyHarness; guide: Guide } = $props();
+  const { protocol } = $derived(harness);
+  const faults = $derived(flowFaultsOf(protocol));
+
+  let fault = $state<FlowFault>('none');
+  const flow = $derived(recordFlow(harness, guide, fault));
+  const value = $derived(protocol.instances?.values[1]);
+</script>
+
+<section class="surface" aria-labelledby="flow">
+  <div class="head row wrap">
+    <h2 id="flow">{value ? 'One decision' : 'One command'}, {flow.names.length} replicas</h2>
+    <Choice
+      label="Fault"
+      options={faults.map((one) => faultTitle(one, protocol))}
+      chosen={faults.indexOf(fault)}
+      onChoose={(index) => (fault = faults[index] ?? 'none')}
+    />
+    <a class="button compact" href={scriptLink(flow.script)}>
+      <Icon name="play" size={16} /><span>Play<span class="unseen">&nbsp;this run</span></span>
+    </a>
+  </div>
+  {#key flow}
+    <FlowDiagram {flow} lanes={lanesOf(flow, protocol)} />
+    <dl class="small">
+      {#each meaningsIn(flow, protocol, guide) as { name, means } (name)}
+        <div>
+          <dt translate="no">{name}</dt>
+          <dd class="soft">{means}</dd>
+        </div>
+      {/each}
+    </dl>
+  {/key}
+  <p class="small soft">
+    This page has just simulated the run. Each step takes one message delay.
+    {#if value}
+      Every input is {value}. A tick marks the moment at which a replica decides.
+    {:else}
+      A tick marks the moment at which a replica executes the command. Heartbeats are left out.
+    {/if}
+    {#if flow.crashed !== null}Dashed messages are lost, because their receiver is down.{/if}
+  </p>
+</section>
+
+<style>
+  .head {
+    padding: var(--s2) var(--s2) var(--s2) var(--s4);
+    border-bottom: 1px solid var(--line);
+  }
+
+  h2 {
+    flex: 1 0 auto;
+    font-size: var(--t-m);
+  }
+
+  dl {
+    columns: 2 20rem;
+    column-gap: var(--s5);
+    padding: var(--s3) var(--s4) var(--s2);
+    border-top: 1px solid var(--line);
+  }
+
+  dl div {
+    padding-bottom: var(--s1);
+    break-inside: avoid;
+  }
+
+  dt,
+  dd {
+    display: inline;
+  }
+
+  dt {
+    margin-right: var(--s1);
+    font-weight: var(--semibold);
+  }
+
+  p {
+    padding: 0 var(--s4) var(--s3);
+  }
+
+  @media (--narrow) {
+    .head {
+      padding-left: var(--s2);
+    }
+
+    h2 {
+      padding-left: var(--s1);
+    }
+
+    .head > :global([role='radiogroup']) {
+      flex-basis: 100%;
+      flex-wrap: nowrap;
+      order: 1;
+      line-height: 1.15;
+    }
+
+    .head :global([role='radio']) {
+      flex: auto;
+      padding-inline: 6px;
+    }
+  }
+</style>

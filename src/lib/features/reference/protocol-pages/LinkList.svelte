@@ -1,0 +1,101 @@
+<script lang="ts">
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import { readProgress } from '#features/workshop/ui/learn/progress.ts';
+  import { standingOf } from '#features/workshop/ui/learn/standing.ts';
+  import Tick from '#features/workshop/ui/learn/Tick.svelte';
+  import type { ArticleLink, ArticleList } from './article.ts';
+  import ShortList from './ShortList.svelte';
+
+  /** A card with lessons, scenarios, lies or mistakes. */
+  interface Props {
+    readonly title: string;
+    /** What a link does, in a few words. */
+    readonly hint: string;
+    readonly list: ArticleList;
+  }
+  const { title, hint, list }: Props = $props();
+  const noun = $derived(title.toLowerCase());
+  const progress = readProgress();
+</script>
+
+{#snippet row({ href, title, remark, lesson }: ArticleLink)}
+  {@const standing = lesson && standingOf(lesson, progress)}
+  <a class="row loose" {href}>
+    {#if standing}<Tick {standing} />{/if}
+    <span class="words">
+      <strong>{title}</strong>
+      {#if remark}
+        <span class="small soft">
+          {standing && standing !== 'new' ? `${remark} · ${standing}` : remark}
+        </span>
+      {/if}
+    </span>
+    <Icon name={lesson ? 'later' : 'play'} size={16} />
+  </a>
+{/snippet}
+
+<div class="surface">
+  <div class="head row wrap spread">
+    <h3>{title}</h3>
+    <p class="small soft">{hint}</p>
+  </div>
+  {#if list.links.length === 0}
+    <p class="note small soft">{`This protocol has no ${noun} yet.`}</p>
+  {:else}
+    {#if list.borrowedFrom}
+      <p class="note small soft">
+        {`This form has no ${noun} of its own. These run ${list.borrowedFrom}.`}
+      </p>
+    {/if}
+    <ShortList items={list.links} {noun} {row} />
+  {/if}
+</div>
+
+<style>
+  .surface {
+    display: flex;
+    flex-direction: column;
+    overflow: hidden;
+  }
+
+  .head {
+    gap: 0 var(--s3);
+    padding: var(--s3) var(--s4);
+    border-bottom: 1px solid var(--line);
+  }
+
+  h3 {
+    font-size: var(--t-m);
+  }
+
+  .note {
+    padding: var(--s3) var(--s4);
+  }
+
+  .note:not(:last-child) {
+    padding-bottom: 0;
+  }
+
+  a {
+    min-height: 52px;
+    padding: var(--s2) var(--s4);
+    text-decoration: none;
+    outline-offset: -2px;
+  }
+
+  a:hover {
+    background: var(--raised);
+  }
+
+  .words {
+    display: grid;
+    flex: 1;
+    gap: 2px;
+    line-height: 1.3;
+  }
+
+  strong {
+    font-size: 0.875rem;
+    font-weight: var(--semibold);
+  }
+</style>

@@ -1,0 +1,95 @@
+<script lang="ts">
+  import { protocolNamed } from '#protocols/registry.ts';
+  import ClusterSketch from '#ui/base/kit/ClusterSketch.svelte';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import { protocolAddress, protocolGroups, sketchOf } from './groups.ts';
+
+  /** A link to the page of each protocol. It needs the registry, so the first page must load it on demand. */
+</script>
+
+{#snippet words(title: string, tagline: string, translate?: 'no')}
+  <span class="words">
+    <strong {translate}>{title}</strong> <span class="small soft">{tagline}</span>
+  </span>
+  <Icon name="later" size={16} />
+{/snippet}
+
+<div class="groups">
+  {#each protocolGroups as group (group.title)}
+    <div class="surface">
+      <h3 class="small soft">{group.title}</h3>
+      <ul>
+        {#each group.families as family (family.title)}
+          {@const { name } = family.forms[0]}
+          <li>
+            <a href={protocolAddress(name)}>
+              <ClusterSketch sketch={sketchOf(family)} />
+              {@render words(family.title, protocolNamed(name).tagline, 'no')}
+            </a>
+          </li>
+        {/each}
+        {#if group === protocolGroups.at(-1)}
+          <li>
+            <a class="compare" href="#/compare">
+              <span class="icon"><Icon name="gauge" size={24} /></span>
+              {@render words('Compare side by side', 'The same fault under each protocol')}
+            </a>
+          </li>
+        {/if}
+      </ul>
+    </div>
+  {/each}
+</div>
+
+<style>
+  .groups {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 18rem), 1fr));
+    gap: var(--s4);
+    align-items: start;
+  }
+
+  h3 {
+    padding: var(--s3) var(--s4) var(--s2);
+    font-weight: var(--semibold);
+    letter-spacing: 0;
+  }
+
+  a {
+    display: flex;
+    gap: var(--s3);
+    align-items: center;
+    min-height: 66px;
+    padding: var(--s1) var(--s3);
+    border-top: 1px solid var(--line);
+    text-decoration: none;
+    outline-offset: -2px;
+  }
+
+  li:last-child a {
+    border-radius: 0 0 var(--radius-l) var(--radius-l);
+  }
+
+  .compare {
+    background: var(--paper);
+  }
+
+  a:hover {
+    background: var(--raised);
+  }
+
+  .words {
+    display: grid;
+    flex: 1;
+  }
+
+  strong {
+    font-weight: var(--semibold);
+  }
+
+  .icon {
+    display: grid;
+    place-items: center;
+    width: 52px;
+  }
+</style>

@@ -1,0 +1,55 @@
+<script lang="ts">
+  import type { RuleChoice } from '#protocols/shared/contract/guide.ts';
+  import { chosenRules } from '#ui/cluster/diagram/rule-text.ts';
+  import type { WrittenRule } from '#ui/cluster/diagram/written-rules.ts';
+  import ShortList from './ShortList.svelte';
+
+  /** The rules of a protocol, each with the function that applies it. */
+  const { choice }: { choice: RuleChoice } = $props();
+  const sentence = (text: string): string =>
+    `${text.replace(/(^|^§[^:]*: )[a-z]/, (start) => start.toUpperCase()).replace(/\.$/, '')}.`;
+</script>
+
+{#snippet row({ id, text, code }: WrittenRule)}
+  <div>
+    <strong class="mono soft" translate="no">{id}</strong>
+    <p>{sentence(text)}</p>
+    {#if code}<code class="soft" translate="no">{code}</code>{/if}
+  </div>
+{/snippet}
+
+{#await chosenRules(choice)}
+  <p role="status">Loading…</p>
+{:then rules}
+  <section class="surface"><ShortList items={rules} noun="rules" {row} /></section>
+{:catch}
+  <p role="alert">The rules did not load.</p>
+{/await}
+
+<style>
+  div {
+    display: grid;
+    grid-template-columns: 3.25em minmax(0, 1fr) 13em;
+    gap: 0 var(--s3);
+    align-items: baseline;
+    padding: var(--s3) var(--s4);
+    font-size: 0.875rem;
+  }
+
+  code {
+    font-size: var(--t-xs);
+    text-align: right;
+  }
+
+  @media (--narrow) {
+    div {
+      grid-template-columns: 3.25em minmax(0, 1fr);
+      column-gap: var(--s1);
+    }
+
+    code {
+      grid-column: 2;
+      text-align: left;
+    }
+  }
+</style>

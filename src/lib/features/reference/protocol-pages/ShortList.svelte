@@ -1,0 +1,59 @@
+<script lang="ts" generics="Item">
+  import type { Snippet } from 'svelte';
+  import Icon from '#ui/base/kit/Icon.svelte';
+
+  /** The first items of a list, and a button that shows the rest. */
+  interface Props {
+    readonly items: readonly Item[];
+    /** What the items are called: `lies`. */
+    readonly noun: string;
+    readonly row: Snippet<[Item]>;
+  }
+  const { items, noun, row }: Props = $props();
+
+  const firstCount = 4;
+  /** A single further item needs no more room than the button. */
+  const isLong = $derived(items.length > firstCount + 1);
+  let isOpen = $state(false);
+</script>
+
+<ul>
+  {#each isLong && !isOpen ? items.slice(0, firstCount) : items as item (item)}
+    <li>{@render row(item)}</li>
+  {/each}
+</ul>
+{#if isLong}
+  <button
+    class="quiet compact soft"
+    type="button"
+    aria-expanded={isOpen}
+    onclick={() => (isOpen = !isOpen)}
+  >
+    <span>{isOpen ? `Fewer ${noun}` : `All ${items.length} ${noun}`}</span>
+    <span class="turn" class:open={isOpen}><Icon name="down" size={14} /></span>
+  </button>
+{/if}
+
+<style>
+  li + li,
+  button {
+    border-top: 1px solid var(--line);
+  }
+
+  button {
+    justify-content: start;
+    width: 100%;
+    margin-top: auto;
+    padding-inline: var(--s4);
+    border-radius: 0 0 var(--radius-l) var(--radius-l);
+    outline-offset: -2px;
+  }
+
+  .turn {
+    display: grid;
+  }
+
+  .open {
+    rotate: 180deg;
+  }
+</style>

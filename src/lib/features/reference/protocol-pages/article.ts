@@ -1,0 +1,109 @@
+/** What the page of a protocol says. Only the guide is written by hand; the rest follows from the code that runs. */
+import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
+import type { Guide } from '#protocols/shared/contract/guide.ts';
+import { familyOf, protocolNamed, type ProtocolName } from '#protocols/registry.ts';
+import { lessons } from '#features/workshop/lessons/content/index.ts';
+import type { Lesson } from '#features/workshop/lessons/lesson.ts';
+import { scenarioLinks } from '#ui/screens/alone/scenarios.ts';
+import { courseParts } from '#features/workshop/ui/learn/contents.ts';
+import { lessonAddress } from '#features/workshop/ui/learn/standing.ts';
+import { menuOfLies } from '#ui/cluster/lies/lab.ts';
+import { pageFactsOf, type ProtocolFact } from './facts.ts';
+
+export interface ArticleLink {
+  readonly href: string;
+  readonly title: string;
+  readonly remark?: string;
+  /** Set if it leads to a lesson, which has a tick. */
+  readonly lesson?: Lesson;
+}
+
+export interface ArticleList {
+  readonly links: readonly ArticleLink[];
+  /** If the protocol has none of its own: the title of the other form that these belong to. */
+  readonly borrowedFrom: string | null;
+}
+
+export interface Article {
+  readonly harness: AnyHarness;
+  readonly guide: Guide;
+  readonly facts: readonly ProtocolFact[];
+  readonly lessons: ArticleList;
+  readonly scenarios: ArticleList;
+  readonly lies: ArticleList;
+  readonly mistakes: ArticleList;
+}
+
+export async function articleOf(name: ProtocolName): Promise<Article> {
+  const protocol = protocolNamed(name);
+  const [guide, harness, main, lies] = await Promise.all([
+    protocol.guide(),
+    protocol.harness(),
+    protocolNamed(familyOf(name).forms[0].name).harness(),
+    lieLinks(name),
+  ]);
+  const listOf = (linksOf: (harness: AnyHarness) => readonly ArticleLink[]): ArticleList => {
+    const own = linksOf(harness);
+    const links = own.length > 0 ? own : linksOf(main);
+    return { links, borrowedFrom: links.length > own.length ? main.protocol.title : null };
+  };
+  return {
+    harness,
+    guide,
+    facts: pageFactsOf(harness, guide),
+    lessons: listOf(lessonLinks),
+    scenarios: listOf(scenarioLinks),
+    lies: { links: lies, borrowedFrom: null },
+    mistakes: listOf(mistakeLinks),
+  };
+}
+
+/** The lessons that run the protocol. Those of its own chapter come first. */
+function lessonLinks({ protocol }: AnyHarness): ArticleLink[] {
+  const home = courseParts
+    .flatMap(({ chapters }) => chapters)
+    .find(({ protocols }) => protocols.some((name) => name === protocol.name));
+  const running = lessons.filter(({ steps }) =>
+    steps.some(({ cluster }) => cluster?.protocol === protocol.name),
+  );
+  const own = running.filter(({ chapter }) => chapter === home?.number);
+  return [...new Set([...own, ...running])].map((lesson) => ({
+    href: lessonAddress(lesson),
+    title: lesson.title,
+    remark: `${lesson.chapter > 0 ? `Chapter ${lesson.chapter}` : 'Introduction'} · ${lesson.minutes} min`,
+    lesson,
+  }));
+}
+
+/** In the order of the menu, each with its forecast for the cluster that the link opens. */
+async function lieLinks(name: ProtocolName): Promise<ArticleLink[]> {
+  const [choicesIn, harness] = await Promise.all([menuOfLies(name), protocolNamed(name).harness()]);
+  const n = familyOf(name).alone;
+  const room = { n, f: harness.liarsTolerated(n, []), liars: 1, isLeader: true };
+  return choicesIn(room).map((lie) => ({
+    href: `#/alone/${name}/lie/${lie.id}`,
+    title: lie.title,
+    remark: lie.forecast,
+  }));
+}
+
+/** Mistakes with a prepared run come first. The others open a cluster that has the mistake. */
+function mistakeLinks({ protocol, bugs, scenarios }: AnyHarness): ArticleLink[] {
+  const all = bugs.map(({ name, title, breaks, seenIn, scripts }) => {
+    const scenario = scenarios.find(({ versions }) => versions[0]?.bug === name);
+    const run = scenario?.name ?? (scripts.length > 0 ? name : null);
+    // The numbers of mistakes refer to a table in a README, which the page does not show.
+    const origin = seenIn.replace(/; classic mistake \d+/, '');
+    const link = {
+      href: run
+        ? `#/scenarios/${protocol.name}/${run}`
+        : `#/alone/${protocol.name}/mistake/${name}`,
+      title: title.replace(/\.$/, ''),
+      remark: `Breaks ${breaks} · ${run ? 'a prepared run' : 'you find the run'} · ${origin}`,
+    };
+    return { link, isPrepared: run !== null };
+  });
+  return all
+    .toSorted((a, b) => Number(b.isPrepared) - Number(a.isPrepared))
+    .map(({ link }) => link);
+}

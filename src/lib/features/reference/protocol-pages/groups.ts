@@ -1,0 +1,38 @@
+/** The protocols of the registry, grouped by the faults that they tolerate. */
+import { families, protocolNamed, type Family, type ProtocolName } from '#protocols/registry.ts';
+import type { Sketch } from '#ui/base/kit/sketch.ts';
+
+export interface ProtocolGroup {
+  readonly title: string;
+  readonly families: readonly Family[];
+}
+
+export const protocolGroups: readonly ProtocolGroup[] = [
+  {
+    title: 'For replicas that may crash',
+    families: families.filter(({ hasLog, signed }) => hasLog && !signed),
+  },
+  {
+    title: 'For replicas that may also lie',
+    families: families.filter(({ hasLog, signed }) => hasLog && signed),
+  },
+  { title: 'For single decisions', families: families.filter(({ hasClients }) => !hasClients) },
+  {
+    title: 'For data that needs no order',
+    families: families.filter(({ hasClients, hasLog }) => hasClients && !hasLog),
+  },
+];
+
+export const protocolAddress = (name: ProtocolName): string => `#/protocols/${name}`;
+
+/** The cluster that *Try alone* starts, with a leader if the protocol has one, and a liar if it tolerates one. */
+export function sketchOf(family: Family): Sketch {
+  const { terms } = protocolNamed(family.forms[0].name);
+  const place = families.indexOf(family);
+  return {
+    seats: family.alone,
+    colours: [place % 6],
+    leaders: terms.legend.leader === null ? [] : [0],
+    liars: family.signed ? [1 + (place % 3)] : [],
+  };
+}

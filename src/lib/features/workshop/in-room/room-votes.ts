@@ -1,0 +1,181 @@
+/**
+ * One member's side of votes in a room. It repeats its vote until the conductor confirms it. A facilitator also keeps
+ * the ballots: it counts them while it conducts, and otherwise gets them from the conductor. All of it travels sealed.
+ * The votes of the hall go into the same ballots.
+ */
+import * as v from 'valibot';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { Json } from '#protocols/shared/contract/replica.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import type { HallHostNews } from '#runtime/hall/host.ts';
+import { ballotsSchema } from '#features/workshop/lessons/votes/ballots.ts';
+import {
+  ownVotesSchema,
+  voteSchema,
+  type LessonMessage,
+  type OwnVotes,
+  type Vote,
+} from '#features/workshop/lessons/messages.ts';
+import {
+  ownAnswer,
+  type OwnAnswer,
+  type PublicView,
+} from '#features/workshop/lessons/public-view.ts';
+import type { Visit } from '#runtime/room/entry/room-entry.ts';
+import type { LessonSeals } from './envelopes.ts';
+import { VoteCounter } from './vote-counter.ts';
+
+/** In ms: between two copies of a vote, between two changes of it, and between two copies of the ballots. */
+const repeatMs = 1_500;
+const changeMs = 150;
+const sharePauseMs = 1_000;
+/** The ballots are sent again after so many ms, since nobody confirms them. */
+const shareAgainMs = 10_000;
+
+const noVotes: OwnVotes = { vote: null, score: null };
+
+export class RoomVotes {
+  readonly counter: VoteCounter;
+  readonly close: () => void;
+  readonly #visit: Visit;
+  readonly #envelopes: LessonSeals;
+  readonly #key: string;
+  readonly #onVote: (from: MemberId, vote: Vote) => void;
+  /** This person's last vote, and what a conductor has last confirmed. */
+  #vote: Vote | null;
+  #own = { by: '', votes: noVotes };
+  #sent: { readonly vote: Vote | null; readonly at: number } = { vote: null, at: 0 };
+  /** While this tab conducts: the members who must learn their own votes, and the ballots that facilitators have. */
+  readonly #untold = new Set<MemberId>();
+  readonly #shared = new Map<MemberId, number>();
+  #sharedAt = 0;
+
+  /** @param onVote called with each vote that reaches this tab while it conducts */
+  constructor(visit: Visit, envelopes: LessonSeals, onVote: (from: MemberId, vote: Vote) => void) {
+    const { session, code } = visit;
+    this.#visit = visit;
+    this.#envelopes = envelopes;
+    this.#onVote = onVote;
+    this.#key = `synod-votes/${code}/${session.id}`;
+    const noted = v.safeParse(
+      v.pipe(v.string(), v.parseJson(), voteSchema),
+      session.options.platform.tabNotes.get(this.#key),
+    );
+    this.#vote = noted.success ? noted.output : null;
+    this.counter = new VoteCounter({
+      write: (ballots) => session.options.seat.put(this.#key, ballots as unknown as Json),
+      nameOf: (id) => session.moderation.names.get(id),
+      confirmed: (changed) => this.#confirm(changed),
+    });
+    this.close = visit.hall.listen((news) => this.#onHallNews(news));
+  }
+
+  /** Reads the ballots that this tab had before a reload. */
+  async load(): Promise<void> {
+    const stored = await this.#visit.session.options.seat.get(this.#key);
+    const parsed = v.safeParse(ballotsSchema, stored.ok ? stored.value : null);
+    if (parsed.success) this.counter.follow(parsed.output);
+  }
+
+  /** Gives or changes this person's answer. */
+  answer({ phase, question }: PublicView, answer: number): void {
+    if (phase !== 'ask' || !question) return;
+    this.#vote = { turn: question.turn, answer };
+    this.#visit.session.options.platform.tabNotes.set(this.#key, JSON.stringify(this.#vote));
+  }
+
+  answerIn(view: PublicView): OwnAnswer {
+    return ownAnswer(view, this.#own.votes, this.#vote);
+  }
+
+  receive(from: MemberId, { type, sealed }: Extract<LessonMessage, { sealed: string }>): void {
+    const { conductor, id, isFacilitator } = this.#visit.session;
+    if (type === 'lessonVote' && conductor === id) {
+      const vote = this.#envelopes.openVote(from, sealed, voteSchema);
+      if (vote) this.#onMemberVote(from, vote);
+    }
+    if (from !== conductor) return;
+    if (type === 'lessonOwn') {
+      const votes = this.#envelopes.openVote(from, sealed, ownVotesSchema);
+      if (votes) this.#own = { by: from, votes };
+    }
+    if (type === 'lessonBallots' && isFacilitator) {
+      const ballots = this.#envelopes.openBallots(from, sealed);
+      if (ballots) this.counter.follow(ballots);
+    }
+  }
+
+  /** `member` has missed something, or has reloaded. */
+  remind(member: MemberId): void {
+    this.#untold.add(member);
+    this.#shared.delete(member);
+  }
+
+  /** Sends what is due. */
+  tick(conductor: MemberId, view: PublicView | null): void {
+    const { id, options } = this.#visit.session;
+    const now = options.clock.now();
+    if (view?.phase === 'ask' && this.#vote && this.#vote.turn === view.question?.turn)
+      this.#send(conductor, this.#vote, now);
+    if (conductor !== id) return this.#shared.clear();
+    this.#own = { by: id, votes: this.counter.ownOf(id) };
+    for (const member of this.#untold) this.#tell(member);
+    this.#untold.clear();
+    if (now - this.#sharedAt >= shareAgainMs) this.#shared.clear();
+    if (now - this.#sharedAt >= sharePauseMs) this.#share(now);
+  }
+
+  #send(conductor: MemberId, vote: Vote, now: number): void {
+    const { id, gossip } = this.#visit.session;
+    if (conductor === id) return this.#onVote(id, vote);
+    const isNew = vote !== this.#sent.vote;
+    // An earlier, other answer may still be on its way. So each new one is sent, whatever was confirmed.
+    if (!isNew && this.#own.by === conductor && isSame(this.#own.votes.vote, vote)) return;
+    if (now - this.#sent.at < (isNew ? changeMs : repeatMs)) return;
+    this.#sent = { vote, at: now };
+    const sealed = this.#envelopes.sealVote(conductor, vote);
+    if (sealed) gossip.say(conductor, { type: 'lessonVote', sealed });
+  }
+
+  #onMemberVote(from: MemberId, vote: Vote): void {
+    this.#onVote(from, vote);
+    // The confirmation of this vote was lost.
+    if (isSame(this.counter.ownOf(from).vote, vote)) this.#untold.add(from);
+  }
+
+  #onHallNews(news: HallHostNews): void {
+    const { session, hall } = this.#visit;
+    if (session.conductor !== session.id) return;
+    if (news.type === 'vote') this.#onVote(news.from, news.vote);
+    if (news.type === 'welcomed') hall.tell(news.from, this.counter.ownOf(news.from));
+  }
+
+  #confirm(changed: readonly MemberId[]): void {
+    const { session, hall } = this.#visit;
+    for (const id of changed) {
+      hall.tell(id, this.counter.ownOf(id));
+      if (session.gossip.members.get(id) && !session.isInHall(id)) this.#untold.add(id);
+    }
+  }
+
+  #tell(member: MemberId): void {
+    const { id, gossip } = this.#visit.session;
+    if (member === id) return;
+    const sealed = this.#envelopes.sealVote(member, this.counter.ownOf(member));
+    if (sealed) gossip.say(member, { type: 'lessonOwn', sealed });
+  }
+
+  #share(now: number): void {
+    const { id, facilitators, gossip } = this.#visit.session;
+    const { ballots } = this.counter;
+    for (const { id: member } of gossip.members.present()) {
+      const isDue = member !== id && this.#shared.get(member) !== ballots.version;
+      if (!isDue || !facilitators.includes(member)) continue;
+      const sealed = this.#envelopes.sealBallots(member, ballots.stored);
+      if (!sealed) continue;
+      gossip.say(member, { type: 'lessonBallots', sealed });
+      this.#shared.set(member, ballots.version);
+      this.#sharedAt = now;
+    }
+  }
+}

@@ -1,0 +1,109 @@
+/**
+ * A facilitator's ballots, and what each voter learns of them. A vote is confirmed only when the disk has it. Votes
+ * that arrive close together share one write, as in a group commit.
+ */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import { Ballots, type StoredBallots } from '#features/workshop/lessons/votes/ballots.ts';
+import { lessonOf } from '#features/workshop/lessons/content/index.ts';
+import {
+  lessonLimits,
+  type Best,
+  type OwnVotes,
+  type Vote,
+  type Workshop,
+} from '#features/workshop/lessons/messages.ts';
+import { pollsOf } from '#features/workshop/lessons/run.ts';
+
+/** Between two writes, in ms. */
+export const writePauseMs = 500;
+
+export interface CounterOptions {
+  /** Resolves when the write is over. */
+  readonly write: (ballots: StoredBallots) => Promise<unknown>;
+  /** As the screens show it; `undefined` for somebody whom this tab does not know any more. */
+  readonly nameOf: (id: MemberId) => string | undefined;
+  /** Called when a write is over, with those whose {@link VoteCounter.ownOf} has changed. */
+  readonly confirmed: (changed: readonly MemberId[]) => void;
+}
+
+/** What follows from the ballots on the disk. */
+interface Confirmed {
+  readonly votes: ReadonlyMap<MemberId, Vote>;
+  /** `null` unless the room keeps a score. */
+  readonly scores: ReadonlyMap<MemberId, number> | null;
+}
+
+const ownIn = ({ votes, scores }: Confirmed, id: MemberId): OwnVotes => ({
+  vote: votes.get(id) ?? null,
+  score: scores && votes.has(id) ? (scores.get(id) ?? 0) : null,
+});
+
+export class VoteCounter {
+  ballots = new Ballots();
+  /** The highest scores; of equal ones, the earlier voter's comes first. */
+  best: Best = [];
+  readonly #options: CounterOptions;
+  #confirmed: Confirmed = { votes: new Map(), scores: null };
+  /** What the last write had. */
+  #written: { readonly version: number; readonly workshop: Workshop } | null = null;
+  #isWriting = false;
+  #pauseMs = 0;
+
+  constructor(options: CounterOptions) {
+    this.#options = options;
+  }
+
+  ownOf(id: MemberId): OwnVotes {
+    return ownIn(this.#confirmed, id);
+  }
+
+  /** Takes other ballots: from the disk or from the facilitator who conducts; without `stored`, none. */
+  follow(stored?: StoredBallots): void {
+    this.ballots = new Ballots(stored);
+    this.#confirmed = { votes: new Map(), scores: null };
+    this.#written = null;
+    void this.#options.write(this.ballots.stored);
+  }
+
+  /** While this tab conducts `workshop`: `ms` have passed. */
+  tick(ms: number, workshop: Workshop): void {
+    this.#pauseMs -= ms;
+    if (this.#isWriting || this.#pauseMs > 0) return;
+    this.#pauseMs = writePauseMs;
+    const { ballots } = this;
+    ballots.rename(this.#options.nameOf);
+    if (this.#written?.version === ballots.version && this.#written.workshop === workshop) return;
+    const confirmed = this.#count(workshop);
+    const isStored = this.#written?.version === ballots.version;
+    this.#written = { version: ballots.version, workshop };
+    this.#isWriting = true;
+    void Promise.resolve(isStored || this.#options.write(ballots.stored)).then(() => {
+      this.#isWriting = false;
+      if (ballots === this.ballots) this.#confirm(confirmed);
+    });
+  }
+
+  #count({ run, past, isScored }: Workshop): Confirmed {
+    const { ballots } = this;
+    const lesson = lessonOf(run);
+    const finished = past.flatMap(({ polls }) => polls);
+    // After *Back*, a question is asked anew.
+    ballots.keep([...finished, ...(run?.votes ?? [])].flatMap(({ turns }) => turns));
+    const running = lesson && run && run.phase !== 'verdict' ? pollsOf(lesson, run) : [];
+    const scores = isScored ? ballots.scores([...finished, ...running]) : null;
+    this.best = [...ballots.names]
+      .map(([id, name]) => ({ id, name, sum: scores?.get(id) ?? 0 }))
+      .filter(({ sum }) => sum > 0)
+      .sort((a, b) => b.sum - a.sum)
+      .slice(0, lessonLimits.bestMax);
+    return { votes: ballots.newest(), scores };
+  }
+
+  #confirm(now: Confirmed): void {
+    const before = this.#confirmed;
+    this.#confirmed = now;
+    const all = new Set([...before.votes.keys(), ...now.votes.keys()]);
+    this.#options.confirmed([...all].filter((id) => !isSame(ownIn(before, id), ownIn(now, id))));
+  }
+}

@@ -1,0 +1,121 @@
+/**
+ * What a lecturer can tell the tab that conducts. Buttons, keys and the remote all give these commands. The conductor
+ * describes its state in a *desk*, and a command names the desk that its sender saw.
+ */
+import * as v from 'valibot';
+import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { textSchema, type Frozen } from '#protocols/shared/contract/summary.ts';
+import { agendaSchema } from './agenda.ts';
+
+/**
+ * - `next`: what the desk names as next; it starts the countdown of an open vote
+ * - `back`: all screens show the page before, while the lesson waits; `present` ends that
+ * - `playAgain`: plays the step on the screens again, in a new cluster
+ * - `skip`: ends a running step without its effect
+ */
+const stepCommands = [
+  'next',
+  'back',
+  'present',
+  'closeVote',
+  'askAgain',
+  'showAgain',
+  'playAgain',
+  'skip',
+] as const;
+export type StepCommand = (typeof stepCommands)[number];
+
+const commandSchema = v.variant('type', [
+  v.strictObject({ type: v.picklist([...stepCommands, 'finish', 'leave']) }),
+  v.strictObject({ type: v.literal('setByName'), isByName: v.boolean() }),
+  v.strictObject({
+    type: v.literal('start'),
+    choice: v.union([
+      v.strictObject({ agenda: agendaSchema, index: integerSchema }),
+      v.strictObject({ lesson: textSchema(64) }),
+    ]),
+    isScored: v.boolean(),
+    isByName: v.boolean(),
+    holder: v.nullable(replicaIdSchema),
+  }),
+]);
+export type LecturerCommand = Frozen<v.InferOutput<typeof commandSchema>>;
+
+const seenSchema = v.strictObject({
+  /** Changes with every command that was obeyed. */
+  commands: integerSchema,
+  /** Changes with the page, also when the lesson goes on by itself. */
+  page: textSchema(100),
+});
+export type DeskState = Frozen<v.InferOutput<typeof seenSchema>>;
+
+/** It travels sealed, because an agenda has right answers. */
+export const sentCommandSchema = v.strictObject({ seen: seenSchema, command: commandSchema });
+export type SentCommand = Frozen<v.InferOutput<typeof sentCommandSchema>>;
+
+/** Why a command was ignored. */
+export const commandRefusals = {
+  stale: 'The lesson had just moved on, so this press did nothing.',
+  early: 'That was too soon after the last change. Press again.',
+  held: 'Two fast presses count as one.',
+  busy: 'The lesson is starting. Wait a moment.',
+  counting: 'The countdown has just begun. Give people a few seconds.',
+  unanswered: 'Nobody has answered yet. The vote closes when the countdown ends.',
+  running: 'The step is running. Its result comes by itself.',
+  first: 'There is nothing earlier to show.',
+  over: 'The lessons are over.',
+  unchosen: 'Choose a lesson or an agenda under “Lessons” first.',
+  elsewhere: 'Another device leads now. Press again.',
+  silent: 'The device that leads did not answer. Check the wall before you press again.',
+} as const;
+export type CommandRefusal = keyof typeof commandRefusals;
+const refusalSchema = v.nullable(v.picklist(Object.keys(commandRefusals) as CommandRefusal[]));
+
+/** What a desk tells of the hall. */
+export const deskLimits = {
+  handsMax: 100,
+  /** Keys and values: those of two batches of writes. */
+  writtenMax: 32,
+} as const;
+
+const writtenSchema = v.strictObject({
+  text: textSchema(100),
+  kind: v.picklist(['key', 'value']),
+  writer: replicaIdSchema,
+});
+
+const deskSchema = v.strictObject({
+  seen: seenSchema,
+  /** The label of `next`, and why it would be ignored now. */
+  next: textSchema(300),
+  wait: refusalSchema,
+  /** Which other steps are possible. */
+  offers: v.pipe(v.array(v.picklist(stepCommands)), v.maxLength(stepCommands.length)),
+  /** Whether the page has stood long enough for them. */
+  isSettled: v.boolean(),
+  /** What `playAgain` plays, and about how long the room waits for that. */
+  again: v.strictObject({ what: v.picklist(['step', 'lesson']), seconds: integerSchema }),
+  /** While bots play earlier steps. `left` is 0 if they take longer than expected. */
+  replaying: v.nullable(v.strictObject({ seconds: integerSchema, left: integerSchema })),
+  /** Whole minutes since the lessons began; `null` before that. */
+  minutes: v.nullable(integerSchema),
+  /** How many hands are raised in the hall, and the earliest of them in their order. */
+  hands: integerSchema,
+  firstHands: v.pipe(v.array(replicaIdSchema), v.maxLength(deskLimits.handsMax)),
+  /** The latest writes of the hall, the oldest first. Only the tab that passed them on knows their writers. */
+  written: v.pipe(v.array(writtenSchema), v.maxLength(deskLimits.writtenMax)),
+  /** Why the last lesson did not start; empty if it did. */
+  problem: textSchema(1_000),
+});
+export type Desk = Frozen<v.InferOutput<typeof deskSchema>>;
+
+export const commandMessageSchemas = [
+  v.strictObject({
+    type: v.literal('lessonCommand'),
+    id: integerSchema,
+    /** A {@link SentCommand}, packed and sealed. */
+    command: v.pipe(textSchema(800_080), v.regex(/^[\da-f]*$/)),
+  }),
+  v.strictObject({ type: v.literal('lessonObeyed'), id: integerSchema, refusal: refusalSchema }),
+  v.strictObject({ type: v.literal('lessonDesk'), desk: deskSchema }),
+] as const;

@@ -1,0 +1,94 @@
+import { seconds } from '#protocols/shared/contract/words.ts';
+import {
+  act,
+  agreedLunch,
+  allHave,
+  atRest,
+  get,
+  heal,
+  order,
+  put,
+  together,
+  unexpected,
+  type Lesson,
+  type LessonAction,
+} from '../../lesson.ts';
+import { answerFact, answerTime, whoHas } from '../../scenes/show.ts';
+
+const split: LessonAction = { links: ['B', 'C', 'D'], cut: 'both' };
+
+export const bothSides: Lesson = {
+  id: 'both-sides',
+  title: 'Both sides stay open',
+  chapter: 2,
+  minutes: 9,
+  goal: 'See what each side of a partition can do, and relate it to the CAP theorem.',
+  assumes: ['two-are-left'],
+  notes: {
+    belief: 'The write of the smaller side is lost. CAP means “choose two”.',
+    talk: 'What would happen if the smaller side could commit too? When is an old answer good enough?',
+  },
+  steps: [
+    {
+      title: 'Split',
+      cluster: { protocol: 'raft', seats: 5 },
+      ask: {
+        given:
+          'The network will split: the leader {L} and {A} on one side, three on the other. First {L} writes lunch = pizza. Then the three write soup. Then the network heals. A client never gives up: it asks again until it gets an answer.',
+        text: 'Which lunch is there in the end?',
+        answers: ['Pizza.', 'Soup. It has the majority.', 'Each side keeps its own.'],
+        right: 0,
+        why: 'Nobody ever refused pizza. Its client kept asking, so pizza was committed after soup. If the client had given up, soup would have stayed.',
+      },
+      say: '{L} and {A} cut their links to the other three. {L} still leads, and writes pizza.',
+      acts: [
+        act('A', 'Cut off the three', split),
+        together(act('L', 'Cut off the three, write pizza', split, put('lunch', 'pizza'))),
+      ],
+      waits: 'a leader on the larger side',
+      until: ({ B, C, D, leader }) => [B, C, D].some((one) => one === leader),
+    },
+    {
+      title: 'Write',
+      say: 'The three have elected their own leader. {B} writes soup.',
+      acts: [order('B', 'soup')],
+      look: 'logs',
+      waits: 'soup to be committed',
+      until: ({ B, C, D }) => allHave([B, C, D], 'soup'),
+      show: ({ all }) => ({ figures: [whoHas(all, 'soup')] }),
+      result: ({ L }) =>
+        L.answer
+          ? unexpected('Pizza was committed before the split.')
+          : 'Three of five have committed soup. Pizza waits: two are no majority. If two were enough, the sides would now disagree.',
+    },
+    {
+      title: 'Read',
+      say: '{A} reads the lunch from its own copy, and asks nobody else.',
+      acts: [act('A', 'Read without asking', get('lunch', 'local'))],
+      look: 'logs',
+      waits: 'an answer',
+      until: ({ A }) => A.answer !== null,
+      show: ({ A }) => ({ facts: answerFact(A) }),
+      result: ({ A }) =>
+        A.answer?.value === null
+          ? '{A} read that there is no lunch yet, although soup is committed. The smaller side can answer, but its answer may be old.'
+          : unexpected(`{A} read ${A.answer?.value}.`),
+    },
+    {
+      title: 'Heal',
+      say: 'The network heals. Watch the log of {L}.',
+      acts: [together(act(['L', 'A'], 'Heal the links', heal))],
+      look: 'logs',
+      waits: 'all copies',
+      until: (seen) => atRest(seen) && allHave(seen.all, agreedLunch(seen)),
+      settles: true,
+      show: (seen) => ({ figures: [whoHas(seen.all, agreedLunch(seen)), ...answerTime(seen.L)] }),
+      result: (seen) =>
+        agreedLunch(seen) === 'pizza'
+          ? `All ${seen.all.length} have pizza. Its client kept asking for ${seconds(seen.L.answer?.ms ?? 0)}, and it was committed after soup.`
+          : unexpected(`All ${seen.all.length} have ${agreedLunch(seen)}.`),
+    },
+  ],
+  verdict:
+    'This is the CAP theorem: in a partition, a system must choose. It can keep one order, as Raft does, and let the smaller side wait. Or it can answer on both sides, and accept old reads and conflicting writes.',
+};

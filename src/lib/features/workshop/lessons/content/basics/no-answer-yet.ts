@@ -1,0 +1,90 @@
+import { seconds } from '#protocols/shared/contract/words.ts';
+import {
+  act,
+  agreedLunch,
+  allHave,
+  atRest,
+  heal,
+  order,
+  put,
+  unexpected,
+  type Lesson,
+} from '../../lesson.ts';
+import { answerFact, answerTime, whoHas } from '../../scenes/show.ts';
+
+export const noAnswerYet: Lesson = {
+  id: 'no-answer-yet',
+  title: 'No answer yet',
+  chapter: 1,
+  minutes: 6,
+  goal: 'Find out what a client knows when no answer comes, and what it can do.',
+  assumes: ['one-list'],
+  notes: {
+    belief: 'If no answer comes, it did not happen.',
+    talk: 'What happens if a bank transfer is sent again without a number?',
+  },
+  steps: [
+    {
+      title: 'Write',
+      cluster: { protocol: 'raft', seats: 5 },
+      ask: {
+        given: '{A} writes lunch = pizza, and gets no answer.',
+        text: 'Was pizza written?',
+        answers: [
+          'No. There would be an answer.',
+          'Yes. A write always arrives.',
+          '{A} cannot know.',
+        ],
+        right: 2,
+        why: 'A lost command and a lost answer look the same to the sender.',
+      },
+      say: '{A} can still send, but receives nothing. Then {A} writes pizza.',
+      acts: [
+        act('A', 'Stop receiving, and write', { links: 'all', cut: 'in' }, put('lunch', 'pizza')),
+      ],
+      look: 'logs',
+      waits: 'pizza to be committed',
+      until: (seen) => agreedLunch(seen) === 'pizza',
+      settles: true,
+      result: ({ A }) =>
+        A.answer
+          ? unexpected('{A} got the answer.')
+          : 'The others have committed pizza. {A} does not know, and will send it again.',
+    },
+    {
+      title: 'Overwrite',
+      say: '{B} changes the lunch to soup, while {A} still tries.',
+      acts: [order('B', 'soup')],
+      look: 'logs',
+      waits: 'soup to be committed',
+      until: ({ B }) => B.answer !== null,
+    },
+    {
+      title: 'Heal',
+      ask: {
+        given:
+          'The lunch is soup now. {A} sends pizza once more, and this time the answer will arrive.',
+        text: 'Which lunch is there in the end?',
+        answers: ['Pizza. It comes last.', 'Soup.', 'Some have pizza, some soup.'],
+        right: 1,
+        why: 'Each command has a number. The replicas know this one, and only repeat the old answer.',
+      },
+      say: '{A} receives messages again.',
+      acts: [act('A', 'Heal the links', heal)],
+      look: 'logs',
+      waits: 'the answer',
+      until: (seen) => atRest(seen) && allHave(seen.all, agreedLunch(seen)),
+      settles: true,
+      show: ({ A, all }) => ({
+        facts: answerFact(A),
+        figures: [whoHas(all, 'soup'), ...answerTime(A)],
+      }),
+      result: ({ A, all }) =>
+        allHave(all, 'soup')
+          ? `{A} got “written” after ${seconds(A.answer?.ms ?? 0)}, and the lunch is still soup. Pizza took effect only once.`
+          : unexpected('The lunch is not soup.'),
+    },
+  ],
+  verdict:
+    'A client without an answer must ask again. So the cluster must recognize a repeated command.',
+};

@@ -1,0 +1,85 @@
+import { list } from '#protocols/shared/contract/words.ts';
+import {
+  act,
+  heal,
+  order,
+  put,
+  together,
+  unexpected,
+  type Lesson,
+  type ReportedReplica,
+} from '../../lesson.ts';
+import { plainEntry } from '../../scenes/show.ts';
+
+const first = ({ log }: ReportedReplica): string => plainEntry(log[0] || 'nothing');
+
+export const twoLedgers: Lesson = {
+  id: 'two-ledgers',
+  title: 'Two liars of four',
+  chapter: 8,
+  minutes: 12,
+  goal: 'Find out what happens when PBFT has more liars than it tolerates.',
+  assumes: ['one-liar'],
+  notes: {
+    belief: 'A Byzantine protocol is safe against anything.',
+    talk: 'What is a proof of guilt worth among four banks? And among four anonymous computers? Here every vote is signed. The PBFT paper uses cheaper codes (MACs) for its votes, and those prove nothing to a third party.',
+  },
+  steps: [
+    {
+      title: 'Conspire',
+      cluster: { protocol: 'pbft', seats: 4, pace: 'lecture' },
+      ask: {
+        given:
+          'Four PBFT replicas tolerate one liar. Now {L} and {A} will lie together, and the honest {B} and {C} cannot reach each other.',
+        text: 'What is the worst that can happen?',
+        answers: [
+          'The cluster stops.',
+          'Nothing. The liars are outvoted.',
+          '{B} and {C} execute different commands.',
+        ],
+        right: 2,
+        why: 'Two liars and one honest replica are a quorum. The liars form one with {B}, and another with {C}.',
+      },
+      say: '{B} writes pizza, and {C} writes soup. {L} proposes a different one to each of them, and both liars vote for both.',
+      acts: [
+        act('L', 'Lie together with {A}', { lie: 'PB1', with: 'A' }, { lie: 'PB5', with: 'A' }),
+        act('A', 'Lie together with {L}', { lie: 'PB5', with: 'L' }),
+        together(
+          act('B', 'Cut off {C}, write pizza', { links: 'C', cut: 'both' }, put('lunch', 'pizza')),
+        ),
+        together(order('C', 'soup')),
+      ],
+      look: 'logs',
+      waits: 'both to execute slot 1',
+      until: ({ B, C }) => B.committed > 0 && C.committed > 0,
+      settles: true,
+      show: ({ L, B, C }) => ({
+        logs: 'executed',
+        place: 'slot',
+        headline: `A fork: {L} told {B} “${first(B)}”, and {C} “${first(C)}”.`,
+        arrows: [B, C].map((one) => [L, one, first(one)]),
+      }),
+      result: ({ B, C }) =>
+        B.log[0] === C.log[0]
+          ? unexpected('{B} and {C} have the same in slot 1.')
+          : `In slot 1, {B} has executed “${first(B)}”, and {C} “${first(C)}”. Two honest replicas disagree: this is a fork.`,
+    },
+    {
+      title: 'Compare',
+      say: 'The liars had to sign all of this. {B} and {C} reach each other again, and put their evidence together.',
+      acts: [act('B', 'Heal the links', heal)],
+      look: 'evidence',
+      waits: 'evidence',
+      until: ({ isForked, convicted }) => isForked && convicted.length >= 2,
+      show: ({ convicted }) => ({
+        logs: 'executed',
+        place: 'slot',
+        headline: `${list(convicted.map(({ name }) => name))} signed both pizza and soup.`,
+      }),
+      result: ({ convicted }) =>
+        `Their own signatures convict ${list(convicted.map(({ name }) => name))}.`,
+    },
+  ],
+  verdict:
+    'With more liars than it tolerates, PBFT can fork. If all votes are signed, the fork leaves proof against liars, as long as they are at most twice as many as it tolerates.',
+};

@@ -1,0 +1,127 @@
+import { profiles } from '#protocols/shared/contract/timing.ts';
+import { seconds } from '#protocols/shared/contract/words.ts';
+import {
+  act,
+  crash,
+  isUp,
+  unexpected,
+  type Lesson,
+  type LessonStep,
+  type Seen,
+} from '../../lesson.ts';
+import { bars, barsSoFar, factAbout, stated } from '../../scenes/show.ts';
+
+/** With the time to the next heartbeat, it is above most timeouts of Wi-Fi, and below all of Lecture. */
+const stallMs = 2_500;
+const stallsWanted = 4;
+const short = seconds(profiles.wifi.electionTicksMin);
+const long = seconds(profiles.lecture.electionTicksMin);
+
+/** One report adds at most what the step waits for. */
+const stallsIn = ({ all }: Seen): number =>
+  all.reduce((sum, { stalls }) => sum + Math.min(stalls, stallsWanted), 0);
+const electionsIn = ({ events }: Seen): number => events('becameLeader').length;
+const times = (count: number): string => (count === 1 ? 'once' : `${count} times`);
+
+const stalling: Pick<LessonStep, 'acts' | 'waits' | 'until' | 'show'> = {
+  acts: [act('all', 'Stall whenever I lead', { stallMs })],
+  waits: `${stallsWanted} pauses`,
+  until: (seen) =>
+    stallsIn(seen) >= stallsWanted &&
+    seen.all.every(isUp) &&
+    seen.leader !== undefined &&
+    seen.stillSeconds >= 1,
+  show: (seen) => ({
+    facts: seen.all.flatMap((one) =>
+      factAbout([one], ({ stalls }) => stalls, 'waits', `stalled ${times(one.stalls)}`),
+    ),
+    figures: [
+      stated('Pauses', stallsIn(seen)),
+      ...barsSoFar(
+        String,
+        [`Elections, timeout ${short}`, `Elections, timeout ${long}`],
+        [...seen.figures, electionsIn(seen)],
+      ),
+    ],
+  }),
+};
+
+export const musicalChairs: Lesson = {
+  id: 'musical-chairs',
+  title: 'Musical chairs',
+  chapter: 13,
+  minutes: 8,
+  goal: 'Choose the election timeout for machines that are overloaded.',
+  assumes: ['who-takes-over'],
+  notes: {
+    belief: 'A shorter timeout always makes a cluster more available.',
+    talk: 'How long is the longest pause of your servers, for garbage collection or for the disk? How would you find out?',
+  },
+  steps: [
+    {
+      title: 'Short timeout',
+      cluster: { protocol: 'raft', seats: 5, seatsMax: 7 },
+      ask: {
+        given: `Whoever leads soon stalls for ${seconds(stallMs)}, because the work of a leader overloads these machines. A follower starts an election after ${short} to ${seconds(profiles.wifi.electionTicksMax)} of silence.`,
+        text: 'What does the cluster do?',
+        answers: [
+          'It keeps its leader, which never crashes.',
+          'It elects one new leader, and is then calm.',
+          'It elects again and again.',
+        ],
+        right: 2,
+        why: 'Followers cannot tell a pause from a crash. And an election does not end the overload: it only moves it.',
+      },
+      say: `Whoever leads stalls for ${seconds(stallMs)}, again and again. Watch who leads.`,
+      ...stalling,
+      settles: true,
+      result: (seen) => ({
+        text: `No computer has crashed. Leaders stalled ${stallsIn(seen)} times, and the cluster elected a leader ${times(electionsIn(seen))}.`,
+        figure: electionsIn(seen),
+        isExpected: electionsIn(seen) > 1,
+      }),
+    },
+    {
+      title: 'Long timeout',
+      cluster: { protocol: 'raft', seats: 5, seatsMax: 7, pace: 'lecture' },
+      say: `The same machines, but now the followers wait for at least ${long}.`,
+      ...stalling,
+      result: (seen) =>
+        electionsIn(seen) === 0
+          ? `{L} stalled ${stallsIn(seen)} times, and there was no election. {L} still leads.`
+          : unexpected(`The cluster elected a leader ${times(electionsIn(seen))}.`),
+    },
+    {
+      title: 'The price',
+      say: 'Now {L} really crashes. Count the seconds.',
+      acts: [act('L', 'Crash', crash)],
+      waits: 'a new leader',
+      until: ({ L, leader }) => !isUp(L) && leader !== undefined,
+      show: ({ seconds: waited }) => ({
+        figures: bars(seconds, {
+          'One pause': stallMs,
+          'Shortest timeout': profiles.lecture.electionTicksMin,
+          'Without a leader for': 1_000 * waited,
+        }),
+      }),
+      result: ({ leader, events, seconds: waited }) =>
+        events('becameLeader').length > 0
+          ? `{L} has crashed, and ${leader?.name} took over only after ${seconds(1_000 * waited)}. Until then, nothing could be committed.`
+          : unexpected('{L} was not the leader.'),
+    },
+  ],
+  realCase: {
+    text: 'On small cloud servers, Consul’s leaders can be short of processor time, and then lose their place without a crash. In version 0.7, Consul made its default timeouts five times as long, and accepted a slower failover. The manual of etcd warns that a slow disk has the same effect.',
+    model:
+      'Our leaders pause on purpose, and always equally long. For the long timeout we use the pace Lecture, which also delays each message by 0.6 s.',
+    sources: [
+      {
+        title: 'Consul: Server resource requirements',
+        href: 'https://developer.hashicorp.com/consul/docs/reference/architecture/server',
+      },
+      { title: 'etcd: Tuning', href: 'https://etcd.io/docs/v3.5/tuning/' },
+    ],
+  },
+  verdict:
+    'The election timeout must be longer than the pauses of a living leader. The price is a longer stop after a real crash.',
+};

@@ -1,0 +1,114 @@
+import { seconds } from '#protocols/shared/contract/words.ts';
+import {
+  act,
+  crash,
+  order,
+  put,
+  together,
+  type Lesson,
+  type LessonAction,
+  type LessonOutcome,
+  type LessonStep,
+  type Seen,
+  type Who,
+} from '../../lesson.ts';
+import { barsSoFar, factAbout } from '../../scenes/show.ts';
+import { githubReport } from './forty-three-seconds.ts';
+
+/** To Sydney and back. It is below the election timeout, so distance alone causes no election. */
+const tripMs = 800;
+const labels = ['To Sydney and back', 'Write', 'Write after a crash', 'Write from Sydney'];
+
+const farFrom = (europe: Who): LessonAction => ({ links: europe, delayMs: tripMs });
+
+const timed: Pick<LessonStep, 'waits' | 'until' | 'show'> = {
+  waits: 'a commit',
+  until: ({ L }) => L.answer !== null,
+  show: ({ L, all, figures }) => ({
+    facts: factAbout(all, ({ isDelayed }) => isDelayed, 'waits', 'is in Sydney'),
+    figures: barsSoFar(seconds, labels, [tripMs, ...figures, L.answer?.ms ?? 0]),
+  }),
+};
+
+/** The time of the write, and `why` if it is as `expected`. */
+function timeOf({ L }: Seen, expected: 'near' | 'far', why: string): LessonOutcome {
+  const ms = L.answer?.ms ?? 0;
+  const isExpected = expected === (ms < tripMs ? 'near' : 'far');
+  const took = `The write took ${seconds(ms)}.`;
+  return { text: isExpected ? `${took} ${why}` : took, figure: ms, isExpected };
+}
+
+export const sydney: Lesson = {
+  id: 'sydney',
+  title: 'Sydney',
+  chapter: 14,
+  minutes: 7,
+  goal: 'Measure what a write costs when some replicas are far away.',
+  assumes: ['three-of-five'],
+  notes: {
+    belief: 'A write is as slow as the farthest replica.',
+    talk: 'Where would you put five replicas so that the cluster survives the loss of a continent? What does each write cost then?',
+  },
+  steps: [
+    {
+      title: 'Move',
+      cluster: { protocol: 'raft', seats: 5 },
+      ask: {
+        given: `Three replicas are in Europe, with the leader {L}. {C} and {D} will move to Sydney. A message there and back takes ${seconds(tripMs)}.`,
+        text: 'How long does a write take?',
+        answers: [
+          'As long as before.',
+          'A little longer: the average of all five.',
+          `At least ${seconds(tripMs)}.`,
+        ],
+        right: 0,
+        why: 'The leader waits only for the fastest majority. The others get the write later.',
+      },
+      say: '{C} and {D} move to Sydney, and {L} writes.',
+      acts: [
+        act(['C', 'D'], 'Move to Sydney', farFrom(['L', 'A', 'B'])),
+        together(order('L', 'pizza')),
+      ],
+      ...timed,
+      settles: true,
+      result: (seen) =>
+        timeOf(seen, 'near', '{L} has a majority in Europe, and did not wait for Sydney.'),
+    },
+    {
+      title: 'Crash',
+      ask: {
+        given: '{B} in Europe will crash. Four of five replicas still run.',
+        text: 'What do the clients notice?',
+        answers: ['Nothing.', 'Every write waits for Sydney.', 'Writes stop.'],
+        right: 1,
+        why: 'The cluster goes on, but every majority now includes a replica in Sydney.',
+      },
+      say: '{B} crashes, and {L} writes again.',
+      acts: [act('B', 'Crash', crash), together(order('L', 'soup'))],
+      ...timed,
+      settles: true,
+      result: (seen) =>
+        timeOf(seen, 'far', '{B} has crashed, so {L} needed an answer from Sydney.'),
+    },
+    {
+      title: 'Far leader',
+      cluster: { protocol: 'raft', seats: 5 },
+      say: 'All five run again. But now the leader {L} is one of the two in Sydney.',
+      acts: [
+        act('D', 'Move to Sydney', farFrom(['A', 'B', 'C'])),
+        act('L', 'Move to Sydney, write tea', farFrom(['A', 'B', 'C']), put('lunch', 'tea')),
+      ],
+      ...timed,
+      result: (seen) =>
+        timeOf(seen, 'far', 'Nothing has failed, but {L} needed an answer from Europe.'),
+    },
+  ],
+  realCase: {
+    text: 'In GitHub’s outage of October 2018, a failover moved the primary databases from the east coast of the USA to the west. The applications stayed in the east, and could not cope with the trip across the country. GitHub then decided to allow no failover between regions.',
+    model:
+      'At GitHub the clients were far from the leader; here the majority is. We delay only the messages that leave Sydney, and by a time that we chose, not measured.',
+    sources: [githubReport],
+  },
+  verdict:
+    'A write takes one round trip from the leader to its nearest majority. One crash or one election can put that majority a continent away.',
+};

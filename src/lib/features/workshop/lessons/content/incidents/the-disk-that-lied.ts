@@ -1,0 +1,127 @@
+import { lyingDisk } from '#protocols/shared/contract/disk-fault.ts';
+import {
+  act,
+  allHave,
+  copies,
+  crash,
+  get,
+  isUp,
+  order,
+  restart,
+  together,
+  unexpected,
+  type Lesson,
+} from '../../lesson.ts';
+import { answerFact, countOf, factAbout } from '../../scenes/show.ts';
+
+export const theDiskThatLied: Lesson = {
+  id: 'the-disk-that-lied',
+  title: 'The disk that lied',
+  chapter: 13,
+  minutes: 7,
+  goal: 'Find out what a majority is worth if one disk confirms writes too early.',
+  assumes: ['power-cut'],
+  notes: {
+    belief: 'With three copies, one bad disk cannot lose data.',
+    talk: 'Does your database call fsync before it answers? Do its disks obey? How would you test that?',
+  },
+  more: { title: 'The same, message by message', href: '#/scenarios/raft/lying-disk' },
+  steps: [
+    {
+      title: 'Write',
+      // At a faster pace, a short stall causes an election, and the lying disk forgets that term too.
+      cluster: { protocol: 'raft', seats: 3, pace: 'lecture' },
+      ask: {
+        given:
+          'One of three disks lies: it says “stored”, but keeps the write in memory. The other two disks are good, and all replicas follow Raft.',
+        text: 'Can crashes lose a committed write?',
+        answers: [
+          'No. Two of three disks are good.',
+          'Only until the good disks are back.',
+          'Yes, for ever.',
+        ],
+        right: 2,
+        why: 'Two majorities may share only one replica. If that one forgets, the second majority knows nothing of the first.',
+      },
+      say: '{B} crashes. The disk of {A} begins to lie, and {L} writes pizza.',
+      acts: [
+        act('A', 'Make my disk lie', { device: { disk: lyingDisk } }),
+        act('B', 'Crash', crash),
+        together(order('L', 'pizza')),
+      ],
+      look: 'logs',
+      waits: 'pizza to be committed',
+      until: ({ L, A }) => L.answer !== null && allHave([L, A], 'pizza'),
+      show: ({ L, A }) => ({
+        facts: [
+          ...answerFact(L),
+          ...factAbout(
+            [A],
+            (one) => one.disk && copies(one, 'pizza'),
+            'no',
+            'has it only in memory',
+          ),
+        ],
+      }),
+      result: ({ A, B }) =>
+        A.disk === 'lying' && copies(B, 'pizza') === 0
+          ? 'Pizza is committed, and {L} was told “written”. But the copy of {A} is only in memory.'
+          : unexpected('Pizza is on two good disks.'),
+    },
+    {
+      title: 'Power cut',
+      say: '{L} and {A} lose their power.',
+      acts: [act(['L', 'A'], 'Crash', crash)],
+      look: 'logs',
+      waits: 'two crashes',
+      until: ({ all }) => !all.some(isUp),
+    },
+    {
+      title: 'Read',
+      say: '{A} and {B} start again, and are a majority. {B} reads the lunch.',
+      acts: [act('A', 'Restart', restart), act('B', 'Restart, and read', restart, get('lunch'))],
+      look: 'logs',
+      waits: 'an answer',
+      until: ({ B, leader }) => B.answer !== null && leader !== undefined,
+      show: ({ B }) => ({ facts: answerFact(B) }),
+      result: ({ B }) =>
+        B.answer?.value === null
+          ? '{B} read that there is no lunch. Only the disk of {L} still holds pizza.'
+          : unexpected('{B} has found the lunch.'),
+    },
+    {
+      title: 'Return',
+      say: '{L} starts again, with the last copy of pizza on its good disk.',
+      acts: [act('L', 'Restart', restart)],
+      look: 'logs',
+      waits: '{L} to catch up',
+      until: ({ L, leader }) =>
+        isUp(L) && L.term === leader?.term && L.committed === leader.committed,
+      settles: true,
+      show: ({ L, all }) => ({
+        facts: factAbout([L], (one) => copies(one, 'pizza') === 0, 'no', 'has removed pizza'),
+        figures: [
+          countOf('Logs with pizza', all.filter((one) => copies(one, 'pizza')).length, all.length),
+        ],
+      }),
+      result: ({ L }) =>
+        copies(L, 'pizza') === 0
+          ? '{L} obeyed the newer leader, and removed pizza from its own log. The committed write is gone.'
+          : unexpected('{L} still has pizza.'),
+    },
+  ],
+  realCase: {
+    text: 'In 2025, Jepsen tested NATS JetStream, which uses Raft. By default it confirmed writes at once, and flushed them to disk every two minutes. One crash of an operating system, together with delays or pauses, lost committed writes. Redpanda has shown the same for Kafka without fsync.',
+    model:
+      'There the software put off the flush; here the disk does, and it never flushes by itself. We also choose the worst order of crashes.',
+    sources: [
+      { title: 'Jepsen: NATS 2.12.1', href: 'https://jepsen.io/analyses/nats-2.12.1' },
+      {
+        title: 'Redpanda: Why fsync()',
+        href: 'https://www.redpanda.com/blog/why-fsync-is-needed-for-data-safety-in-kafka-or-non-byzantine-protocols',
+      },
+    ],
+  },
+  verdict:
+    'Raft tolerates replicas that stop, but not one that forgets what it has confirmed. One lying disk can lose a committed write.',
+};

@@ -1,0 +1,129 @@
+import type { ClockRate } from '#protocols/shared/contract/device-clock.ts';
+import {
+  act,
+  answeredOrStuck,
+  cutOff,
+  get,
+  heal,
+  hasNewLeader,
+  put,
+  unexpected,
+  type Lesson,
+  type LessonAction,
+  type ReportedReplica,
+} from '../../lesson.ts';
+import { answerFact, answerTime, factAbout, stated } from '../../scenes/show.ts';
+import { raisePrice } from '../practice/fresh-reads.ts';
+
+const clockAt = (rate: ClockRate): LessonAction => ({ device: { clock: { rate, offsetMs: 0 } } });
+const attemptsOf = ({ notes }: ReportedReplica): number =>
+  notes.filter(({ note }) => note === 'preVoteStarted').length;
+
+export const theSlowClock: Lesson = {
+  id: 'the-slow-clock',
+  title: 'The slow clock',
+  chapter: 13,
+  minutes: 8,
+  goal: 'Find out which parts of Raft depend on clocks.',
+  assumes: ['fresh-reads'],
+  notes: {
+    belief: 'Raft is safe whatever the clocks do, so its reads are too.',
+    talk: 'What can stop or slow the clock of a virtual machine? Which of your reads would be worth a round trip?',
+  },
+  steps: [
+    {
+      title: 'Fast clock',
+      cluster: { protocol: 'raft', seats: 3, seatsMax: 7 },
+      say: 'The clock of the follower {B} runs 10 times too fast. Its timeouts end too early.',
+      acts: [act('B', 'Speed up my clock', clockAt(10))],
+      waits: '{B} to ask for votes',
+      until: ({ B, seconds }) => attemptsOf(B) > 1 && seconds >= 5,
+      show: ({ B }) => ({
+        facts: factAbout([B], attemptsOf, 'no', 'asks for votes'),
+        figures: [stated('{B} has asked', `${attemptsOf(B)} times`)],
+      }),
+      result: ({ L, B, leader }) =>
+        leader === L
+          ? `{B} asked for votes ${attemptsOf(B)} times, in vain: the others still hear their leader. {L} still leads.`
+          : unexpected('{L} has lost the lead.'),
+    },
+    {
+      title: 'Slow clock',
+      cluster: { protocol: 'raft', seats: 3, seatsMax: 7 },
+      ask: {
+        given:
+          'With a lease, the followers promise to elect nobody else for a short time. Until that time is over on its own clock, the leader answers reads without asking them.',
+        text: 'Can a read under a lease give an old value?',
+        answers: [
+          'No. The followers have promised.',
+          'Yes, if the leader’s clock is too slow.',
+          'Yes, whenever a message is late.',
+        ],
+        right: 1,
+        why: 'Each replica measures the lease on its own clock. A late message only makes the lease shorter, but a slow clock makes it too long.',
+      },
+      say: '{L} writes price = 10, and gets a lease. Its clock now runs 100 times too slowly, and it is cut off.',
+      // At this rate the lease lasts two minutes, which is enough for the next two presses.
+      acts: [
+        act(
+          'L',
+          'Write, slow the clock, cut all links',
+          put('price', '10'),
+          clockAt(0.01),
+          get('price', 'lease'),
+          cutOff,
+        ),
+      ],
+      waits: 'a new leader',
+      until: hasNewLeader,
+    },
+    {
+      ...raisePrice,
+      say: 'For the others, the lease is over. They have a new leader, and {A} raises the price.',
+    },
+    {
+      title: 'Read',
+      say: '{L} reads the price twice: under its lease, and after it has asked a majority.',
+      acts: [act('L', 'Read twice', get('price', 'lease'), get('price', 'index'))],
+      look: 'logs',
+      waits: 'two answers',
+      until: answeredOrStuck,
+      settles: true,
+      show: ({ L }) => ({ facts: answerFact(L, 2) }),
+      result: ({ L }) =>
+        L.answers[2]?.value === '10' && !L.answer
+          ? '{L} answered “10” under its lease, although 99 is committed. The read that asks a majority still waits.'
+          : unexpected('The lease of {L} did not give the old price.'),
+    },
+    {
+      title: 'Heal',
+      say: '{L} gets its links back, and a good clock.',
+      acts: [act('L', 'Heal the links and the clock', heal)],
+      look: 'logs',
+      waits: 'the second answer',
+      until: ({ L }) => L.answer !== null,
+      show: ({ L }) => ({ facts: answerFact(L), figures: answerTime(L) }),
+      result: ({ L: { answer } }) => ({
+        text: `{L} read “${answer?.value}” after it had asked a majority. That way needs no clock.`,
+        isExpected: answer?.value === '99',
+      }),
+    },
+  ],
+  realCase: {
+    text: 'In 2014, Jepsen showed that a replaced leader of etcd or Consul could answer reads with old values. Consul still reads under a lease by default, and documents that risk. The Raft library of etcd asks a majority by default, and warns that its leases are unsafe if a clock drifts or stops.',
+    model:
+      'Those old reads needed no wrong clock. Our lease is safe with good clocks, so we slow one far more than real clocks drift. That resembles a virtual machine whose clock stands still.',
+    sources: [
+      {
+        title: 'Jepsen: etcd and Consul',
+        href: 'https://aphyr.com/posts/316-jepsen-etcd-and-consul',
+      },
+      {
+        title: 'etcd: ReadOnlyLeaseBased',
+        href: 'https://github.com/etcd-io/raft/blob/main/raft.go',
+      },
+    ],
+  },
+  verdict:
+    'Elections and writes stay safe whatever the clocks do. A lease saves a round trip, but its reads are safe only while the clocks run at nearly the same speed.',
+};

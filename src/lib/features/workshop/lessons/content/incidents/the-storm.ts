@@ -1,0 +1,171 @@
+import { slowDisk } from '#protocols/shared/contract/disk-fault.ts';
+import { seconds } from '#protocols/shared/contract/words.ts';
+import {
+  act,
+  atRest,
+  copies,
+  order,
+  put,
+  together,
+  unexpected,
+  type Lesson,
+  type LessonAction,
+  type LessonStep,
+  type Seen,
+} from '../../lesson.ts';
+import { bars, barsSoFar, factAbout, stated } from '../../scenes/show.ts';
+
+const slowMs = 1_000;
+/** `ticksOfSilence` at this pace: then the client at a silent leader sends its write to a second replica. */
+const silenceMs = 750;
+const timeoutMs = 500;
+const attemptsMax = 10;
+const writers = 3;
+
+const slowDown: LessonAction = { device: { disk: slowDisk(slowMs) } };
+
+/** How far the log has grown in this step. Each result before it has noted the commit index. */
+const entriesIn = ({ L, figures }: Seen): number =>
+  Math.max(0, L.committed - (figures.at(-1) ?? 0));
+
+/** The entries of the steps with three writers, up to this one. */
+function entriesSoFar(seen: Seen): readonly number[] {
+  const [before, afterStorm] = seen.figures;
+  const earlier = before === undefined || afterStorm === undefined ? [] : [afterStorm - before];
+  return [...earlier, entriesIn(seen)];
+}
+
+/** The disks use up two thirds of the election timeout, so a short delay in a real room is enough for an election. */
+const moralOf = ({ events }: Seen): string =>
+  events('becameLeader').length > 0
+    ? 'There was also an election, so requests went to a new leader, which may store them again.'
+    : 'The cluster got the most work when it was slowest.';
+
+/** Everybody writes once. Each timeout is `growth` times as long as the one before. */
+function writing(
+  food: string,
+  growth: number,
+): Pick<LessonStep, 'acts' | 'look' | 'waits' | 'until' | 'show'> {
+  const timeoutsMs = Array.from({ length: attemptsMax - 1 }, (_, i) => timeoutMs * growth ** i);
+  const send = { op: 'put', key: 'lunch', value: food } as const;
+  return {
+    acts: [together(act('all', `Write ${food}, and retry`, { send, timeoutsMs }))],
+    look: 'logs',
+    waits: 'all answers',
+    until: atRest,
+    show: (seen) => ({
+      logs: '',
+      facts: seen.all.flatMap((one) => {
+        const attempts = one.asked.filter((command) => command.includes(food)).length;
+        return factAbout([one], () => attempts > 1, 'waits', `tried ${attempts} times`);
+      }),
+      figures: barsSoFar(
+        String,
+        ['Writes', 'Entries, same timeout', 'Entries, doubled timeout'],
+        [writers, ...entriesSoFar(seen)],
+      ),
+    }),
+  };
+}
+
+export const theStorm: Lesson = {
+  id: 'the-storm',
+  title: 'The storm',
+  chapter: 13,
+  minutes: 9,
+  goal: 'See what timeouts and retries do to a cluster whose disks are slow.',
+  assumes: ['no-answer-yet'],
+  notes: {
+    belief: 'A request that has timed out is gone. Trying again always helps.',
+    talk: 'Which retries in your own systems never slow down? How many layers retry the same request? What if the write were “add 1”?',
+  },
+  steps: [
+    {
+      title: 'One disk',
+      cluster: { protocol: 'raft', seats: writers },
+      say: `The disk of the follower {B} now takes ${seconds(slowMs)} for each write. {L} writes pizza.`,
+      acts: [act('B', 'Slow my disk', slowDown), together(order('L', 'pizza'))],
+      look: 'logs',
+      waits: 'a commit',
+      until: ({ L }) => L.answer !== null,
+      show: ({ L }) => ({
+        logs: '',
+        figures: bars(seconds, { 'The slow disk': slowMs, 'Commit of pizza': L.answer?.ms }),
+      }),
+      result: ({ L, B }) =>
+        B.disk && L.answer && L.answer.ms < slowMs
+          ? `The write took ${seconds(L.answer.ms)}. The majority did not need the slow disk of {B}.`
+          : unexpected('The majority was not faster than the disk of {B}.'),
+    },
+    {
+      title: 'All disks',
+      say: `Now all three disks are as slow, and {L} writes soup. After ${seconds(silenceMs)} without an answer, its client repeats the request, with the same number.`,
+      acts: [
+        act('A', 'Slow my disk', slowDown),
+        together(act('L', 'Slow my disk, write soup', slowDown, put('lunch', 'soup'))),
+      ],
+      look: 'logs',
+      waits: 'a commit',
+      until: atRest,
+      show: ({ L }) => ({
+        figures: [
+          ...bars(seconds, { 'Retry after': silenceMs, 'Answer after': L.answer?.ms }),
+          stated('Entries with soup', copies(L, 'soup')),
+        ],
+      }),
+      result: ({ L }) => {
+        const ms = L.answer?.ms ?? 0;
+        const isExpected = ms >= slowMs && copies(L, 'soup') === 1;
+        const text = isExpected
+          ? `Soup took ${seconds(ms)}, so its client has retried. That did no harm: {L} recognised the number, and stored the request only once.`
+          : `Soup took ${seconds(ms)}, and is ${copies(L, 'soup')} times in the log.`;
+        return { text, isExpected, figure: L.committed };
+      },
+    },
+    {
+      title: 'New requests',
+      ask: {
+        given: `Every disk takes ${seconds(slowMs)}. Three applications write once each. After ${seconds(timeoutMs)} without an answer, an application gives up and makes a new request. It tries at most ${attemptsMax} times.`,
+        text: 'How many entries does the log get?',
+        answers: [
+          'None. Every request times out.',
+          `${writers}: one for each write.`,
+          `About ${writers * attemptsMax}: one for each attempt.`,
+        ],
+        right: 2,
+        why: 'A timeout ends only the waiting, not the work. And the leader cannot know that a new request means an old write.',
+      },
+      say: `All three write tea. After ${seconds(timeoutMs)} without an answer, each makes a new request.`,
+      ...writing('tea', 1),
+      settles: true,
+      result: (seen) => ({
+        text: `${writers} writes became ${entriesIn(seen)} entries. ${moralOf(seen)}`,
+        isExpected: entriesIn(seen) > (writers * attemptsMax) / 2,
+        figure: seen.L.committed,
+      }),
+    },
+    {
+      title: 'Back off',
+      say: 'All three write salad, on the same slow disks. But now each doubles its timeout after every attempt.',
+      ...writing('salad', 2),
+      result: (seen) => {
+        const [storm = 0, entries = 0] = entriesSoFar(seen);
+        return entries < storm
+          ? `Now ${writers} writes became ${entries} entries, not ${storm}. Soon the timeout was longer than the work, and the retries ended.`
+          : unexpected('The longer timeouts saved no entries.');
+      },
+    },
+  ],
+  realCase: {
+    text: 'On 20 September 2015, a short network failure made many storage servers of DynamoDB ask a metadata service at once. Its answers came later than their timeout, so they asked again, and kept it overloaded. That lasted almost three hours, until Amazon paused the requests.',
+    model: `At Amazon, the retries themselves kept the service slow. Our disks are slow by a setting, and store many entries as fast as one. So our storm multiplies the work, but does not feed itself. It ends after ${attemptsMax} attempts.`,
+    sources: [
+      {
+        title: 'Amazon: Summary of the DynamoDB Service Disruption',
+        href: 'https://aws.amazon.com/message/5467D2/',
+      },
+    ],
+  },
+  verdict:
+    'Retries multiply the work of a cluster that is already slow. Repeat a request with the same number, and wait longer each time.',
+};

@@ -1,0 +1,102 @@
+import { seconds } from '#protocols/shared/contract/words.ts';
+import { act, put, together, unexpected, type Lesson, type LessonStep } from '../../lesson.ts';
+import { answerTime, factAbout } from '../../scenes/show.ts';
+
+const buy = (who: 'A' | 'B', value: string) =>
+  together(
+    act(who, 'Buy the car', { send: { op: 'cas', key: 'car', expected: 'for sale', value } }),
+  );
+
+const offer = act('L', 'Write car = for sale', put('car', 'for sale'));
+const purchases = [buy('A', 'buyer 1'), buy('B', 'buyer 2')];
+
+const saleUnder = (protocol: string): Pick<LessonStep, 'waits' | 'until' | 'show' | 'result'> => ({
+  waits: 'two answers',
+  until: ({ isAnswered }) => isAnswered,
+  show: ({ A, B }) => ({
+    facts: [
+      ...factAbout([A, B], ({ answer }) => answer?.ok, 'yes', 'got the car'),
+      ...factAbout(
+        [A, B],
+        ({ answer }) => answer?.ok === false,
+        'no',
+        'was refused: the car is no longer for sale',
+      ),
+    ],
+    figures: [A, B].filter(({ answer }) => answer?.ok).flatMap(answerTime),
+  }),
+  result: ({ A, B }) => {
+    const [first, second] = A.answer?.ok ? [A, B] : [B, A];
+    return first.answer?.ok && second.answer?.ok === false
+      ? `Under ${protocol}, ${first.name} got the car in ${seconds(first.answer.ms)}. ${second.name} was refused: it was no longer for sale.`
+      : unexpected('There were not two buyers for one car.');
+  },
+});
+
+export const fourCompanies: Lesson = {
+  id: 'four-companies',
+  title: 'Four companies, no boss',
+  chapter: 12,
+  minutes: 9,
+  goal: 'See how companies that do not trust each other keep one ledger.',
+  assumes: ['one-liar'],
+  notes: {
+    belief: 'This needs a blockchain with mining.',
+    talk: 'Save what was signed, and check it with “npm run verify”. What would a chain of hashes add for an auditor?',
+  },
+  steps: [
+    {
+      title: 'Offer',
+      cluster: { protocol: 'pbft', seats: 4 },
+      say: 'Four companies keep one register of cars. Each runs one replica. {L} offers a car.',
+      acts: [offer],
+      look: 'logs',
+      waits: 'a commit',
+      until: ({ L }) => L.answer !== null,
+    },
+    {
+      title: 'Buy',
+      ask: {
+        given:
+          '{A} and {B} will buy the car at the same moment. There is no boss, no mining and no chain of blocks.',
+        text: 'Can the car be sold twice?',
+        answers: [
+          'Yes, without a blockchain it can.',
+          'Yes, until more blocks confirm one sale.',
+          'No. One sale is final at once.',
+        ],
+        right: 2,
+        why: 'Mining is for networks that anybody can join. These four know each other, so they can simply vote.',
+      },
+      say: '{A} and {B} both buy the car, if it is still for sale.',
+      acts: purchases,
+      look: 'decision',
+      settles: true,
+      ...saleUnder('PBFT'),
+    },
+    {
+      title: 'Under Raft',
+      cluster: { protocol: 'raft', seats: 4 },
+      say: 'Now the four trust each other not to lie, and run Raft. {L} offers a car, and {A} and {B} both buy it.',
+      acts: [offer, ...purchases],
+      ...saleUnder('Raft'),
+    },
+  ],
+  realCase: {
+    text: 'Hyperledger Fabric orders transactions with Raft, and since version 3.0 also with SmartBFT. Private Ethereum networks use QBFT. These two descend from PBFT. In Corda, a notary service would refuse the second sale. Kafka keeps its metadata in KRaft, a variant of Raft.',
+    model:
+      'Synod runs none of these products, and not SBFT, the leaderless EPaxos or the DAG protocols either. Its PBFT signs its messages, while the fast version in the paper uses MACs.',
+    sources: [
+      {
+        title: 'Fabric: The Ordering Service',
+        href: 'https://hyperledger-fabric.readthedocs.io/en/latest/orderer/ordering_service.html',
+      },
+      {
+        title: 'QBFT in Besu',
+        href: 'https://besu.hyperledger.org/private-networks/how-to/configure/consensus/qbft',
+      },
+    ],
+  },
+  verdict:
+    'Known members need no mining: their votes give one order, which is final at once. They need PBFT only if one of them may lie. Among members that trust each other, Raft is enough.',
+};

@@ -1,0 +1,94 @@
+import { seconds } from '#protocols/shared/contract/words.ts';
+import {
+  act,
+  answeredOrStuck,
+  cutOff,
+  get,
+  heal,
+  hasNewLeader,
+  put,
+  unexpected,
+  type Lesson,
+  type LessonStep,
+} from '../../lesson.ts';
+import { answerFact, answerTime, stated } from '../../scenes/show.ts';
+
+/** While L is cut off with the old price. *The slow clock* has this step too. */
+export const raisePrice: LessonStep = {
+  title: 'Write',
+  say: 'The others have a new leader. {A} raises the price.',
+  acts: [act('A', 'Write price = 99', put('price', '99'))],
+  look: 'logs',
+  waits: 'a commit',
+  until: ({ A }) => A.answer !== null,
+};
+
+export const freshReads: Lesson = {
+  id: 'fresh-reads',
+  title: 'How fresh is your read?',
+  chapter: 11,
+  minutes: 6,
+  goal: 'Compare two ways to read, and what each of them promises.',
+  assumes: ['both-sides'],
+  notes: {
+    belief: 'The leader always knows the newest value.',
+    talk: 'By default, a read of etcd asks a majority. Even that answer can be old by the time it is used. So why is “read who holds the lock, then write the file” never safe? What must the file’s server check?',
+  },
+  more: { title: 'A third way: the lease', href: '#/lessons/the-slow-clock' },
+  steps: [
+    {
+      title: 'Cut',
+      cluster: { protocol: 'raft', seats: 5 },
+      ask: {
+        given:
+          'The leader {L} will be cut off, and the others will change a price. Then {L} reads it in two ways: from its own copy, and after it has asked a majority.',
+        text: 'Which read can give the old price?',
+        answers: ['Both.', 'Only the one from its own copy.', 'Neither. A leader knows.'],
+        right: 1,
+        why: 'A replica cannot know what it has missed. A majority always includes one replica that knows.',
+      },
+      say: '{L} writes price = 10, and is then cut off.',
+      acts: [act('L', 'Write, then cut all links', put('price', '10'), cutOff)],
+      waits: 'a new leader',
+      until: hasNewLeader,
+    },
+    raisePrice,
+    {
+      title: 'Read',
+      say: '{L} reads the price in both ways.',
+      acts: [act('L', 'Read twice', get('price', 'local'), get('price', 'index'))],
+      waits: 'two answers',
+      until: answeredOrStuck,
+      show: ({ L }) => ({
+        logs: 'committed',
+        facts: answerFact(L, 1),
+        figures: L.answers[1]
+          ? [stated('Its own copy answered after', seconds(L.answers[1].ms))]
+          : [],
+      }),
+      result: ({
+        L: {
+          answers: [, own, asked],
+        },
+      }) =>
+        own?.value === '10' && !asked
+          ? `The copy of {L} answered “10” in ${seconds(own.ms)}. That is the old price. The other read still waits.`
+          : unexpected('The copy of {L} did not give the old price.'),
+    },
+    {
+      title: 'Heal',
+      say: '{L} comes back.',
+      acts: [act('L', 'Heal the links', heal)],
+      waits: 'the second answer',
+      until: ({ L }) => L.answer !== null,
+      settles: true,
+      show: ({ L }) => ({ logs: 'committed', facts: answerFact(L), figures: answerTime(L) }),
+      result: ({ L: { answer } }) => ({
+        text: `The read that asks a majority answered “${answer?.value}” after ${seconds(answer?.ms ?? 0)}.`,
+        isExpected: answer?.value === '99',
+      }),
+    },
+  ],
+  verdict:
+    'A read from one copy is fast, but may be old. A read that asks a majority is linearizable, but may have to wait.',
+};

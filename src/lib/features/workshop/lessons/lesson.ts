@@ -1,0 +1,269 @@
+/** What a file in `content/` consists of. In every text, `{L}` stands for the name of whoever plays the role L. */
+import type { Served } from '#protocols/shared/contract/client.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { Bit } from '#protocols/shared/contract/instances.ts';
+import type { ProfileName } from '#protocols/shared/contract/timing.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import type { ProtocolName } from '#protocols/registry.ts';
+import type { ClientCommand, DeviceSettings, SimpleAction } from '#runtime/controls/actions.ts';
+import type { LinkFault } from '#runtime/controls/link-fault.ts';
+import type { DeskOrder, PrinterBoard, PrinterGuard } from '#features/printer/device/messages.ts';
+import type { EventName, Note, ReplicaReport, LessonRole } from './messages.ts';
+import type { RealCase } from './real-case.ts';
+import type { AlsoShown } from './scenes/show.ts';
+
+export interface Lesson {
+  /** Lowercase words with hyphens. Part of its address, so it never changes. */
+  readonly id: string;
+  /** It must not give the answer away. */
+  readonly title: string;
+  /** Its number in `chapters`; 0 is the introduction. */
+  readonly chapter: number;
+  /** In a room, with time to talk. */
+  readonly minutes: number;
+  /** What people do in it, in one sentence. A handout has it, so it must not give the answer away. */
+  readonly goal: string;
+  /** The ids of the lessons that should come before it. */
+  readonly assumes: readonly string[];
+  /** For the facilitator: the wrong belief that it corrects, and a question for the talk afterwards. */
+  readonly notes: { readonly belief: string; readonly talk: string };
+  readonly steps: readonly [LessonStep & { readonly cluster: LessonCluster }, ...LessonStep[]];
+  /** The commands of its scenario. Reports can name only these, and those of its acts. */
+  readonly commands?: readonly ClientCommand[];
+  /** A page that shows more. The lesson alone offers it after the verdict. */
+  readonly more?: { readonly title: string; readonly href: string };
+  /** Every screen shows it beside the results, at the verdict. */
+  readonly realCase?: RealCase;
+  /** What the run has shown, if the result of every step is as expected. */
+  readonly verdict: string;
+}
+
+/** A new, empty epoch. L leads it at first; A, B, C … follow in the order of the ring. */
+export interface LessonCluster {
+  readonly protocol: ProtocolName;
+  /** Bots take the seats that are left. */
+  readonly seats: number;
+  /** If more people are here, up to this many get a seat; at most 9. */
+  readonly seatsMax?: number;
+  /** `wifi` by default. */
+  readonly pace?: ProfileName;
+  readonly bug?: string;
+  readonly switches?: readonly string[];
+  /** Gives the cluster a new printer, and each seat a desk. */
+  readonly printer?: PrinterGuard;
+  /** Whether Z takes part, without a seat. */
+  readonly hasNewcomer?: true;
+  /** The scenario that `play` takes its steps from. Such a lesson cannot run in a room. */
+  readonly scenario?: string;
+}
+
+/** A step asks its question, lets people act, waits for the effect, and tells the result. */
+export interface LessonStep {
+  /** One or two words for the list of steps. */
+  readonly title: string;
+  readonly cluster?: LessonCluster;
+  readonly ask?: LessonQuestion;
+  /** What happens now, in one or two sentences. */
+  readonly say: string;
+  /** A role has the first act that names it. */
+  readonly acts?: readonly Act[];
+  /** The picture that matters; a phone shows only this one. The ring by default. The last two need a printer. */
+  readonly look?: 'logs' | 'decision' | 'evidence' | 'paper' | 'sessions';
+  /** What `until` waits for, as a noun: `a new leader`. */
+  readonly waits: string;
+  readonly until: (seen: Seen) => boolean;
+  /** What happened. Without it, the next step begins at once. */
+  readonly result?: (seen: Seen) => string | LessonOutcome;
+  /** What the picture needs to show all that the result says. */
+  readonly show?: (seen: Seen) => AlsoShown;
+  /** Whether its result answers the last question. */
+  readonly settles?: true;
+  /** What a person learns from their own replica while the cards are secret. Gets the first entry that it had. */
+  readonly clue?: (entry: string) => string;
+}
+
+export type LessonQuestion = {
+  /** What is going to happen. */
+  readonly given: string;
+  readonly text: string;
+  /** Why the tempting answer is wrong. */
+  readonly why: string;
+} &
+  /** 2 to 6 answers. `right`: the place of one, from 0; `null` if none is right. */
+  (
+    | { readonly answers: readonly string[]; readonly right: number | null }
+    | { readonly suspects: Who; readonly right: LessonRole }
+  );
+
+/** `all`: everybody with a seat. */
+export type Who = LessonRole | readonly LessonRole[] | 'all';
+
+/** One button. */
+export interface Act {
+  readonly who: Who;
+  readonly label: string;
+  /** In order. After a command, the rest waits for its answer. */
+  readonly does: readonly LessonAction[];
+  /** It takes effect only when everybody has pressed. */
+  readonly isTogether?: true;
+  /**
+   * A secret order. Screens hide the cluster until the question of the next step is closed. Until then a player knows
+   * only its own role: no action and no text may name another.
+   */
+  readonly card?: string;
+}
+
+/** A command for the participant's client, which repeats its request until it has an answer. */
+export interface SendAction {
+  readonly send: ClientCommand;
+  /**
+   * Plays an application that gives up after each of these times, and makes a new request for the same command. It
+   * stops when an attempt is answered in time. The attempt after the last timeout waits for as long as it takes.
+   */
+  readonly timeoutsMs?: readonly number[];
+}
+
+/** What a participant does to its replica. It becomes one or several of a person's actions. */
+export type LessonAction =
+  | { readonly pull: SimpleAction['type'] }
+  | SendAction
+  /** Without a log. It waits until its replica wants an input. */
+  | { readonly input: Bit }
+  /** Flips the coin that its replica waits for. */
+  | { readonly toss: true }
+  /** The rest waits until its replica reports this event. A command before it does not wait for its answer. */
+  | { readonly on: string }
+  | { readonly links: Who; readonly cut?: LinkFault['cut']; readonly delayMs?: number }
+  /** Changes these settings of its device. They last until `heal`. */
+  | { readonly device: Partial<DeviceSettings> }
+  /** In a cluster with a printer. */
+  | { readonly desk: DeskOrder }
+  /** Until the step ends: whenever its replica has led for a moment, it pauses for this long. */
+  | { readonly stallMs: number }
+  /** `lie`: its id on the menu. */
+  | { readonly lie: string; readonly to?: Who; readonly with?: Who }
+  /** The leader's participant asks its replica for this membership change, until the step ends. */
+  | { readonly voters: Who }
+  /** The steps of the scenario after the first tick, up to the second. */
+  | { readonly play: readonly [number, number] };
+
+export interface LessonOutcome {
+  readonly text: string;
+  /** `false`: the run did not go as the lesson says. */
+  readonly isExpected: boolean;
+  /** A measured whole number that later steps compare with. */
+  readonly figure?: number;
+}
+
+export interface CommandAnswer {
+  readonly ok: boolean;
+  readonly value: string | null;
+  readonly ms: number;
+}
+
+/** One replica and its client, by its own report. A text that the lesson did not write is `otherWord`. */
+export interface ReportedReplica extends Omit<
+  ReplicaReport,
+  'log' | 'firstEntry' | 'store' | 'decisions' | 'asked' | 'answers'
+> {
+  /** For a text. Screens put the name of its player in this place. */
+  readonly name: string;
+  /** The first command of each of its newest entries. */
+  readonly log: readonly string[];
+  readonly firstEntry: string;
+  readonly asked: readonly string[];
+  readonly store: Readonly<Record<string, string>>;
+  readonly decisions: readonly string[];
+  readonly answers: readonly (CommandAnswer | null)[];
+  /** To the last command of its client; `null` while that waits. */
+  readonly answer: CommandAnswer | null;
+}
+
+/** What the conductor knows of the cluster. */
+export interface Seen extends Readonly<Record<LessonRole, ReportedReplica>> {
+  /** Those with a seat. One is missing if only its report holds the step up. */
+  readonly all: readonly ReportedReplica[];
+  /** The size of the cluster. */
+  readonly seats: number;
+  /** The running leader, if a majority reports that it leads. */
+  readonly leader: ReportedReplica | undefined;
+  /** Whether no command waits. */
+  readonly isAnswered: boolean;
+  /** Whole seconds since everybody has acted, and since any report last changed. */
+  readonly seconds: number;
+  readonly stillSeconds: number;
+  /** Messages for decisions in this step, without heartbeats and elections. */
+  readonly messages: number;
+  /** By evidence that the conductor has verified. */
+  readonly convicted: readonly ReportedReplica[];
+  readonly isForked: boolean;
+  /** What the printer has, in the conductor's own tab; empty without one. */
+  readonly board: PrinterBoard;
+  /** The figures of the earlier steps, oldest first. */
+  readonly figures: readonly number[];
+  /** The events of this step with this name. */
+  readonly events: (name: EventName) => readonly Note[];
+  /** The names of a list of ids in an event, as words. */
+  readonly names: (ids: readonly MemberId[] | undefined) => string;
+}
+
+export const act = (who: Who, label: string, ...does: readonly LessonAction[]): Act => ({
+  who,
+  label,
+  does,
+});
+export const together = (one: Act): Act => ({ ...one, isTogether: true });
+/** All cards have the same button, so that a neighbour learns nothing from it. */
+export const card = (who: Who, order: string, ...does: readonly LessonAction[]): Act => ({
+  ...act(who, 'I have read my card', ...does),
+  card: order,
+});
+
+export const crash: LessonAction = { pull: 'crash' };
+export const restart: LessonAction = { pull: 'restart' };
+export const heal: LessonAction = { pull: 'healMine' };
+export const cutOff: LessonAction = { links: 'all', cut: 'both' };
+export const put = (key: string, value: string): LessonAction => ({
+  send: { op: 'put', key, value },
+});
+export const get = (key: string, read: Served = 'log'): LessonAction => ({
+  send: { op: 'get', key, read },
+});
+export const input = (value: Bit): LessonAction => ({ input: value });
+/** Writes `count = 1` and so on, one after the other. */
+export const countTo = (length: number): readonly LessonAction[] =>
+  Array.from({ length }, (_, i) => put('count', String(i + 1)));
+export const order = (who: Who, food: string): Act =>
+  act(who, `Write lunch = ${food}`, put('lunch', food));
+
+export const unexpected = (text: string): LessonOutcome => ({ text, isExpected: false });
+export const isUp = ({ condition }: ReportedReplica): boolean => condition === 'running';
+/** Whether it has reported this event in this step. */
+export const hasReported = ({ notes }: ReportedReplica, name: EventName): boolean =>
+  notes.some(({ note }) => note === name);
+/** How often `word` occurs in its log, committed or not. */
+export const copies = ({ log }: ReportedReplica, word: string): number =>
+  log.filter((text) => text.includes(word)).length;
+/** Whether all have executed `lunch = food` last. */
+export const allHave = (replicas: readonly ReportedReplica[], food: string | undefined): boolean =>
+  food !== undefined && replicas.every(({ store }) => store['lunch'] === food);
+/** The value that more than half of `replicas` report. Use it for a sentence about all: one report may be false. */
+export function agreed<T>(
+  replicas: readonly ReportedReplica[],
+  read: (one: ReportedReplica) => T,
+): T | undefined {
+  const values = replicas.map(read);
+  return values.find(
+    (one) => 2 * values.filter((other) => isSame(one, other)).length > values.length,
+  );
+}
+export const agreedLunch = ({ all }: Seen): string | undefined =>
+  agreed(all, ({ store }) => store['lunch']);
+/** Whether another replica than L leads, by the reports of a majority. */
+export const hasNewLeader = ({ L, leader }: Seen): boolean => leader !== undefined && leader !== L;
+/** Waits for all answers. That none comes can only be seen by waiting: for several election timeouts. */
+export const answeredOrStuck = ({ isAnswered, seconds }: Seen): boolean =>
+  isAnswered || seconds >= 8;
+/** Waits until all replicas have reported their last message. */
+export const atRest = ({ isAnswered, stillSeconds }: Seen): boolean =>
+  isAnswered && stillSeconds >= 2;

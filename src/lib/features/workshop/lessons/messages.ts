@@ -1,0 +1,366 @@
+/**
+ * What the conductor of a lesson and its participants tell each other. Cut links do not stop these messages.
+ *
+ * No text has a name: it has `{id}` in its place, so that the facilitator can rename or hide a person later.
+ * Only the conductor sends sentences. A report has numbers and ids (T6).
+ */
+import * as v from 'valibot';
+import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { logTailMax, textSchema, type Frozen } from '#protocols/shared/contract/summary.ts';
+import { agendaSchema, placeSchema, playedItemSchema } from './agenda.ts';
+import { commandMessageSchemas } from './commands.ts';
+import { replaySchema, sceneSchema } from '#runtime/hall/scene.ts';
+
+/** The seats in the order of the ring, and the newcomer. */
+export const roles = ['L', 'A', 'B', 'C', 'D', 'E', 'F', 'G', 'H', 'Z'] as const;
+export type LessonRole = (typeof roles)[number];
+
+export const lessonLimits = {
+  /** People whose votes a workshop keeps: more than a room and its hall hold at once. */
+  votersMax: 2_000,
+  /** To one question. An accusation has one for each suspect. */
+  answersMax: roles.length,
+  /** People whose scores everybody sees. */
+  bestMax: 10,
+  nameMax: 100,
+  stepsMax: 16,
+  questionsMax: 5,
+  /** Finished lessons that a workshop keeps. Every latecomer gets them all. */
+  pastMax: 40,
+  /** In a report: keys of the store, answers to commands, and decisions. */
+  itemsMax: 24,
+  /** In a report: the newest events of this step. */
+  notesMax: 64,
+  /** Any number in a report. A sum of such numbers still fits into the conductor's own message. */
+  countMax: 1_000_000_000,
+  /** A sealed report is padded to this size, so that its length tells nothing. */
+  sealedReportBytes: 4_096,
+  /** The same for a vote, and for its confirmation. */
+  sealedVoteBytes: 96,
+  /** All ballots, packed. */
+  sealedBallotsBytes: 400_000,
+  /** An agenda, packed. */
+  sealedAgendaBytes: 400_000,
+} as const;
+
+const { answersMax, stepsMax, itemsMax } = lessonLimits;
+const list = <S extends v.GenericSchema>(item: S, lengthMax: number) =>
+  v.pipe(v.array(item), v.maxLength(lengthMax));
+const hex = (digitsMax: number) => v.pipe(textSchema(digitsMax), v.regex(/^[\da-f]*$/));
+/** The output of `Envelopes` for so many bytes: they follow a nonce, and a tag follows them. */
+const sealed = (bytes: number) => hex(2 * (24 + bytes + 16));
+const text = textSchema(1_000);
+const players = list(replicaIdSchema, roles.length);
+type Of<S extends v.GenericSchema> = Frozen<v.InferOutput<S>>;
+
+// From the conductor.
+
+const resultSchema = v.strictObject({
+  step: integerSchema,
+  text,
+  isExpected: v.boolean(),
+  figure: v.exactOptional(integerSchema),
+  /** Whose reports say so, and whose report was left out (T4). Empty if the result needs no single report. */
+  source: text,
+  /** In a room: ms since 1970, by the conductor's clock. */
+  at: integerSchema,
+  /** The picture of its moment. It is not sent after the next step has begun: see past-scenes.ts. */
+  scene: v.exactOptional(sceneSchema),
+});
+
+/** People vote; the vote is closed; the cluster starts; they act; the step waits; it is over; all steps are. */
+export const phases = ['ask', 'voted', 'setup', 'act', 'watch', 'result', 'verdict'] as const;
+
+/** The turn at which each round of a question began. */
+const turns = v.pipe(list(integerSchema, 2), v.minLength(1));
+
+const votingSchema = v.strictObject({
+  step: integerSchema,
+  turns,
+  /** `over`: the lesson has gone on. */
+  phase: v.picklist(['ask', 'voted', 'over']),
+  /** Whether the screens said that the lecturer may save who answered what. */
+  isByName: v.boolean(),
+  /** By round and answer. Empty until everybody may know them. */
+  counts: list(list(integerSchema, answersMax), 2),
+});
+/** The vote on one question. Who voted what is not in it: see ballots.ts. */
+export type Voting = Of<typeof votingSchema>;
+
+const runSchema = v.strictObject({
+  lesson: textSchema(64),
+  /** Only for an item of an agenda that has no cluster. `lesson` is then an id that no other run has. */
+  item: v.exactOptional(playedItemSchema),
+  /** Only within an agenda. */
+  place: v.exactOptional(placeSchema),
+  /** Changes whenever a step begins, also across lessons. */
+  turn: integerSchema,
+  step: integerSchema,
+  phase: v.picklist(phases),
+  /** The epoch of this step's cluster; 0: it has yet to be started. */
+  epoch: integerSchema,
+  /** While roles are secret, only the conductor has the true ones: see secret-roles.ts. */
+  cast: list(
+    v.strictObject({ role: v.picklist(roles), id: replicaIdSchema, isBot: v.boolean() }),
+    roles.length,
+  ),
+  /** After *Play again*, bots play the steps before this one. */
+  replayTo: integerSchema,
+  /** Whether bots now act for the people who have not. */
+  isLate: v.boolean(),
+  votes: list(votingSchema, lessonLimits.questionsMax),
+  results: list(resultSchema, stepsMax),
+  /** What led to the last result. */
+  replay: v.exactOptional(replaySchema),
+});
+/** The state of one lesson. */
+export type LessonRun = Of<typeof runSchema>;
+export type Player = LessonRun['cast'][number];
+
+export const pollSchema = v.strictObject({
+  step: integerSchema,
+  turns,
+  isByName: v.boolean(),
+  given: text,
+  text,
+  /** `count`: in the last round. `before`: in the first, if the question was asked again. */
+  answers: list(
+    v.strictObject({ text, count: integerSchema, before: v.nullable(integerSchema) }),
+    answersMax,
+  ),
+  /** `null` if there is no right answer; also, and without a `why`, if the run has not shown it. */
+  right: v.nullable(integerSchema),
+  why: text,
+});
+export type Poll = Of<typeof pollSchema>;
+
+export const recordSchema = v.strictObject({
+  lesson: textSchema(64),
+  title: text,
+  /** Set if a lecturer has written its texts. */
+  isOwnText: v.exactOptional(v.literal(true)),
+  verdict: text,
+  results: list(resultSchema, stepsMax),
+  polls: list(pollSchema, lessonLimits.questionsMax),
+});
+/** What is kept of a lesson that has reached its verdict, or was stopped after a vote. */
+export type LessonRecord = Of<typeof recordSchema>;
+
+/** The highest scores first. They have names, since only facilitators know the names of the hall. */
+export const bestSchema = list(
+  v.strictObject({
+    id: replicaIdSchema,
+    name: textSchema(lessonLimits.nameMax),
+    sum: integerSchema,
+  }),
+  lessonLimits.bestMax,
+);
+export type Best = Of<typeof bestSchema>;
+
+/** A run as the screens showed it, and how many had answered then. */
+export const pageSchema = v.strictObject({
+  run: runSchema,
+  answered: integerSchema,
+  voters: integerSchema,
+});
+export type LessonPage = Of<typeof pageSchema>;
+
+export const workshopSchema = v.strictObject({
+  /** `null`: the workshop is over, and screens show its summary. */
+  run: v.nullable(runSchema),
+  /** After *Back*: the screens show this page, and `run` waits. */
+  earlier: v.exactOptional(pageSchema),
+  /** While roles are secret: the role of each player, which only that player can open. */
+  cards: list(v.strictObject({ holder: replicaIdSchema, role: sealed(1) }), roles.length),
+  /** The agenda that was started last. Only facilitators have it: for everybody else it is `null`. */
+  agenda: v.nullable(agendaSchema),
+  isScored: v.boolean(),
+  /** Empty unless `isScored`. */
+  best: bestSchema,
+  /** Whether the next questions announce that the lecturer may save who answered what. */
+  isByName: v.boolean(),
+  past: list(recordSchema, lessonLimits.pastMax),
+});
+export type Workshop = Of<typeof workshopSchema>;
+
+export const progressSchema = v.strictObject({
+  /** Until the vote closes, or until bots act; 0 while no countdown runs. */
+  secondsLeft: integerSchema,
+  /** Whether the lecturer has started the countdown of this vote. */
+  isCounting: v.boolean(),
+  /** How many have answered in this round, and how many could: they, and all others who are here. */
+  answered: integerSchema,
+  voters: integerSchema,
+  /** Players: who has yet to act, for whom a bot has acted, and who is gone. */
+  waiting: players,
+  helped: players,
+  gone: players,
+  /** Whether the step has waited for unusually long. */
+  isSlow: v.boolean(),
+});
+export type LessonProgress = Of<typeof progressSchema>;
+
+export const voteSchema = v.strictObject({
+  turn: integerSchema,
+  answer: v.pipe(integerSchema, v.maxValue(answersMax - 1)),
+});
+/** `turn`: that of the round. */
+export type Vote = Of<typeof voteSchema>;
+
+export const ownVotesSchema = v.strictObject({
+  /** The newest one that the conductor has counted and stored. This confirms it. */
+  vote: v.nullable(voteSchema),
+  /** `null` unless the room keeps a score. */
+  score: v.nullable(integerSchema),
+});
+/** What the conductor tells one person alone. */
+export type OwnVotes = Of<typeof ownVotesSchema>;
+
+// From a participant.
+
+const count = v.pipe(integerSchema, v.maxValue(lessonLimits.countMax));
+/** A place in the list of the lesson's own words: see report.ts. */
+const word = count;
+
+/** The events of protocols that lessons ask for. A report has no others. */
+export const eventNames = [
+  'ballotLost',
+  'becameLeader',
+  'certified',
+  'coinOpened',
+  'electionStarted',
+  'established',
+  'instanceDecided',
+  'lockOpened',
+  'locked',
+  'membershipChanged',
+  'memoryRecovered',
+  'precommittedNil',
+  'prepared',
+  'preVoteStarted',
+  'prevotedNil',
+  'proposed',
+  'subsetAgreed',
+  'tossAwaited',
+  'valuesFixed',
+  'viewChangeStarted',
+  'viewStarted',
+  'voteRefused',
+] as const;
+export type EventName = (typeof eventNames)[number];
+/** The reasons of events that lessons ask for. */
+export const refusalReasons = ['locked', 'log-behind'] as const;
+
+const noteSchema = v.strictObject({
+  note: v.picklist(eventNames),
+  /** Its coin, view, phase or last index; 0 if it has none. */
+  number: count,
+  /** The replicas that it names. */
+  ids: players,
+  reason: v.nullable(v.picklist(refusalReasons)),
+});
+/** An event of the protocol, as a report has it. */
+export type Note = Of<typeof noteSchema>;
+
+const replicaSchema = v.strictObject({
+  condition: v.picklist(['running', 'crashed', 'paused', 'starting', 'halted', 'wiped']),
+  leads: v.boolean(),
+  follows: v.nullable(replicaIdSchema),
+  term: count,
+  committed: count,
+  voters: players,
+  /** Its newest entries. */
+  log: list(word, logTailMax),
+  /** The index of each of them. */
+  indexes: list(count, logTailMax),
+  /** The first command that it had in its log in this epoch. */
+  firstEntry: word,
+  /** The round in which it last locked on a value. */
+  lockedSince: v.nullable(count),
+  /** To whom it cannot send, and from whom it cannot receive. */
+  cutTo: players,
+  cutFrom: players,
+  isDelayed: v.boolean(),
+  clock: v.nullable(v.picklist(['slow', 'fast'])),
+  disk: v.nullable(v.picklist(['slow', 'lying'])),
+  isLying: v.boolean(),
+  isRecovering: v.boolean(),
+  /** It has found that an assumption of its protocol is broken. */
+  hasStoppedVoting: v.boolean(),
+  /** The keys of the lesson, with their values. */
+  store: list(v.strictTuple([word, word]), itemsMax),
+  /** Without a log: what it has decided in its newest instances, oldest first. */
+  decisions: list(word, itemsMax),
+  /** The commands of the lesson that its client has sent in this epoch. */
+  asked: list(word, itemsMax),
+  /** To each command of the lesson in this epoch; `null` while it waits. */
+  answers: list(
+    v.nullable(v.strictObject({ ok: v.boolean(), value: v.nullable(word), ms: count })),
+    itemsMax,
+  ),
+  /** Only in a cluster with a printer. `sessions`: how many its watch shows. */
+  desk: v.exactOptional(
+    v.strictObject({
+      phase: v.picklist(['idle', 'waiting', 'printing', 'done', 'lost']),
+      line: count,
+      isAsleep: v.boolean(),
+      sessions: count,
+    }),
+  ),
+  /** Of this step. */
+  notes: list(noteSchema, lessonLimits.notesMax),
+  messages: count,
+  /** The pauses that `stallMs` has caused and ended. */
+  stalls: count,
+});
+export type ReplicaReport = Of<typeof replicaSchema>;
+
+/** What a tab keeps of its part for a reload. */
+export const memorySchema = v.strictObject({
+  turn: integerSchema,
+  firstEntry: text,
+});
+export type Memory = Of<typeof memorySchema>;
+
+export const reportSchema = v.strictObject({
+  turn: integerSchema,
+  /** `null` without a role, and until its replica runs in the lesson's epoch. */
+  replica: v.nullable(replicaSchema),
+  actedBy: v.nullable(v.picklist(['person', 'bot'])),
+});
+export type LessonReport = Of<typeof reportSchema>;
+
+/**
+ * `version` names the state of the workshop. The conductor sends that state to whoever reports another version.
+ * Versions have no order: the charter says who conducts.
+ */
+export const lessonMessageSchemas = [
+  v.strictObject({
+    type: v.literal('lesson'),
+    version: integerSchema,
+    workshop: v.nullable(workshopSchema),
+    progress: progressSchema,
+  }),
+  v.strictObject({
+    type: v.literal('lessonReport'),
+    version: integerSchema,
+    /** A player seals it while roles are secret: in a large room, other tabs forward it. */
+    report: v.union([reportSchema, sealed(lessonLimits.sealedReportBytes)]),
+  }),
+  // These are sealed for their receiver: a `Vote`, `OwnVotes`, and for another facilitator all ballots or the agenda.
+  v.strictObject({ type: v.literal('lessonVote'), sealed: sealed(lessonLimits.sealedVoteBytes) }),
+  v.strictObject({ type: v.literal('lessonOwn'), sealed: sealed(lessonLimits.sealedVoteBytes) }),
+  v.strictObject({
+    type: v.literal('lessonBallots'),
+    sealed: sealed(lessonLimits.sealedBallotsBytes),
+  }),
+  v.strictObject({
+    type: v.literal('lessonAgenda'),
+    sealed: sealed(lessonLimits.sealedAgendaBytes),
+  }),
+  ...commandMessageSchemas,
+] as const;
+export type LessonMessage = Of<(typeof lessonMessageSchemas)[number]>;
+
+export const isLessonMessage = (message: { readonly type: string }): message is LessonMessage =>
+  lessonMessageSchemas.some(({ entries }) => entries.type.literal === message.type);

@@ -1,0 +1,150 @@
+/**
+ * What every screen may show of a lesson. The hall gets it finished, with names, so its page needs no lesson and no
+ * protocol. Nothing in it grows with the number of people.
+ */
+import * as v from 'valibot';
+import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { textSchema, type Frozen } from '#protocols/shared/contract/summary.ts';
+import { placeSchema, routeSchema } from './agenda.ts';
+import { jargon } from './jargon.ts';
+import {
+  bestSchema,
+  lessonLimits,
+  phases,
+  pollSchema,
+  progressSchema,
+  recordSchema,
+  type LessonRecord,
+  type OwnVotes,
+} from './messages.ts';
+import { realCaseSchema } from './real-case.ts';
+import { replaySchema, sceneSchema } from '#runtime/hall/scene.ts';
+
+export { ownVotesSchema, voteSchema, type OwnVotes, type Vote } from './messages.ts';
+
+const list = <S extends v.GenericSchema>(item: S, lengthMax: number) =>
+  v.pipe(v.array(item), v.maxLength(lengthMax));
+const text = textSchema(2_000);
+
+const questionSchema = v.strictObject({
+  /** A vote names this turn. It stays when the step begins again, and changes when the question is asked again. */
+  turn: integerSchema,
+  round: v.picklist([1, 2]),
+  /** Whether the lecturer may save who answered what. Every voter's screen must say so. */
+  isByName: v.boolean(),
+  given: text,
+  text,
+  /** `answer`: the number to vote with. */
+  answers: list(v.strictObject({ answer: integerSchema, text }), lessonLimits.answersMax),
+  /** Whether the answers are people. */
+  isAccusation: v.boolean(),
+});
+
+export const publicViewSchema = v.strictObject({
+  id: textSchema(64),
+  title: text,
+  chapter: integerSchema,
+  /** Only within an agenda. */
+  place: v.optional(placeSchema),
+  /** Only for an item of an agenda that has no cluster. `route`: where one person can play it. */
+  item: v.optional(
+    v.strictObject({
+      type: v.picklist(['question', 'sentence', 'scenario', 'alone']),
+      route: v.nullable(routeSchema),
+    }),
+  ),
+  /** Whether a lecturer has written its texts: they are in any language, and have no words of the glossary. */
+  isOwnText: v.optional(v.boolean()),
+  turn: integerSchema,
+  step: integerSchema,
+  phase: v.picklist(phases),
+  epoch: integerSchema,
+  steps: list(text, lessonLimits.stepsMax),
+  /** Whether the screen must show nothing of the cluster. */
+  isHidden: v.boolean(),
+  look: v.optional(v.picklist(['logs', 'decision', 'evidence', 'paper', 'sessions'])),
+  /** At a result: its picture, also if `isHidden`. While a step runs: `null`, but the live picture for the hall. */
+  scene: v.nullable(sceneSchema),
+  /** `null` except at a result. */
+  replay: v.nullable(replaySchema),
+  /** The field's words that the lesson has said so far. A wall shows no number of any other. */
+  said: v.optional(list(v.picklist(jargon), jargon.length)),
+  /** What happens now, or what has happened. */
+  caption: text,
+  /** Whose reports the result in `caption` comes from. */
+  source: text,
+  /** What the lesson waits for, and what bots have done. */
+  status: text,
+  progress: progressSchema,
+  /** In the phases `ask` and `voted`. */
+  question: v.nullable(questionSchema),
+  mayAskAgain: v.boolean(),
+  /** The question that the result has just answered; in the phase `voted`, both rounds of one that was asked again. */
+  poll: v.nullable(pollSchema),
+  /** `null` before the verdict. */
+  record: v.nullable(recordSchema),
+  /** Only at the verdict. */
+  realCase: v.optional(realCaseSchema),
+  /** `null` unless the room keeps a score. */
+  best: v.nullable(bestSchema),
+});
+export type PublicView = Frozen<v.InferOutput<typeof publicViewSchema>>;
+
+/** What the hall shows: a lesson, the end of a workshop, or neither. */
+export const hallViewSchema = v.strictObject({
+  lesson: v.nullable(publicViewSchema),
+  summary: v.nullable(
+    v.strictObject({
+      verdicts: list(
+        v.strictObject({ title: text, verdict: text, isOwnText: v.optional(v.boolean()) }),
+        lessonLimits.pastMax,
+      ),
+      best: v.nullable(bestSchema),
+    }),
+  ),
+});
+export type HallView = Frozen<v.InferOutput<typeof hallViewSchema>>;
+
+/** So that the verdicts of a full agenda, in any script, fit into one frame to the hall. */
+const ownCharactersMax = 160;
+
+function beginningOf(own: string): string {
+  const characters = Array.from(own);
+  return characters.length > ownCharactersMax
+    ? `${characters.slice(0, ownCharactersMax).join('')}…`
+    : own;
+}
+
+/** What the end of a workshop shows of `record`. An own question is its own title. */
+export const shownVerdict = ({ title, verdict, polls, isOwnText }: LessonRecord) =>
+  isOwnText
+    ? { title: beginningOf(polls[0]?.text ?? title), verdict: beginningOf(verdict), isOwnText }
+    : { title, verdict };
+
+/** One person's answer to the question or the poll on the screen. */
+export interface OwnAnswer {
+  readonly chosen: number | null;
+  /** Whether the conductor has counted and stored `chosen`. */
+  readonly isCounted: boolean;
+  /** `null` until the poll has a right answer, and without an answer of this person. */
+  readonly isRight: boolean | null;
+  /** Right answers so far; `null` unless the room keeps a score. */
+  readonly score: number | null;
+}
+
+/**
+ * @param own what the conductor has last told this person
+ * @param sent the last vote that this person has sent
+ */
+export function ownAnswer(
+  { phase, question, poll }: PublicView,
+  { vote, score }: OwnVotes,
+  sent: OwnVotes['vote'],
+): OwnAnswer {
+  const turns = poll?.turns ?? (question ? [question.turn] : []);
+  const counted = vote && turns.includes(vote.turn) ? vote.answer : null;
+  const chosen = phase === 'ask' && sent && sent.turn === question?.turn ? sent.answer : counted;
+  const right = poll?.right ?? null;
+  const isRight = right === null || chosen === null ? null : chosen === right;
+  return { chosen, isCounted: chosen !== null && chosen === counted, isRight, score };
+}

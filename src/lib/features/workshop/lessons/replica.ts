@@ -1,0 +1,42 @@
+/** What a lesson needs of a replica. */
+import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
+import type { Result } from '#protocols/shared/contract/client.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { ReplicaControls, ReplicaSettings } from '#runtime/controls/actions.ts';
+import type { PrintingDesk } from '#features/printer/device/desk.ts';
+import type { ReplicaReport } from './messages.ts';
+
+/** An event of the protocol, with its fields. */
+export interface ProtocolEvent {
+  readonly note: string;
+  readonly [field: string]: unknown;
+}
+
+export interface ControlledState {
+  readonly epoch: number;
+  readonly condition: ReplicaReport['condition'];
+  readonly summary: ReplicaSummary;
+  readonly store: readonly (readonly [string, string])[];
+  /** Its messages, by kind. */
+  readonly sent: Readonly<Record<string, number>>;
+  /** Whether its own person has made a setting. Faults that others have set on its links do not count. */
+  readonly hasSettings: boolean;
+  /** As they are in force. The faults of its links may include those that the other end has set. */
+  readonly settings: ReplicaSettings;
+  readonly lies: readonly Behaviour[];
+}
+
+/** @param ms from the command to its answer */
+export type OnAnswer = (result: Result, ms: number) => void;
+
+/** One replica and its client, in a tab or in a simulated cluster: a person's controls, and what they have caused. */
+export interface LessonReplica extends ReplicaControls {
+  /** `null` until the replica has started. */
+  state(): ControlledState | null;
+  /** Calls `onAnswer` when the command that its client sent last is answered. */
+  awaitAnswer(onAnswer: OnAnswer): void;
+  /** In a cluster with a printer; `null` until its code has loaded. */
+  desk?(): Pick<PrintingDesk, 'perform' | 'view'> | null;
+  /** Plays the steps of the cluster's scenario after the tick `after`, up to `until`. Only a simulated cluster can. */
+  play?(after: number, until: number): void;
+}

@@ -1,0 +1,153 @@
+/**
+ * A replica's state as numbers, and back. People can write any value, and a console can report any. So a report only
+ * points into a list of words that the lesson's file gives, and no foreign text can get into a result (T6).
+ */
+import { isMemberId, type MemberId } from '#protocols/shared/contract/ids.ts';
+import type { EntrySummary } from '#protocols/shared/contract/summary.ts';
+import { textsIn } from '#protocols/shared/contract/commands.ts';
+import { shortCommand } from '#protocols/shared/contract/command-text.ts';
+import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
+import { cuts, type LinkFault } from '#runtime/controls/link-fault.ts';
+import type { DeskView } from '#features/printer/device/desk.ts';
+import type { Lesson, ReportedReplica } from './lesson.ts';
+import type { ControlledState, ProtocolEvent } from './replica.ts';
+import {
+  eventNames,
+  lessonLimits,
+  refusalReasons,
+  roles,
+  type Note,
+  type ReplicaReport,
+} from './messages.ts';
+import { actionsOf } from './run.ts';
+
+/** It stands for every text that is not the lesson's. */
+export const otherWord = 'something else';
+/** It stands for an entry that changes the members. */
+const changeWord = 'new voters';
+
+/** The commands, keys and values of one lesson. */
+export class Words {
+  readonly keys: readonly string[];
+  readonly #all: readonly string[];
+
+  constructor(lesson: Lesson) {
+    const sent = actionsOf(lesson).flatMap((one) => ('send' in one ? one.send : []));
+    const commands = [...sent, ...(lesson.commands ?? [])];
+    const values = commands.flatMap((one) => textsIn(one, 'value'));
+    const decisions = lesson.steps.flatMap(({ cluster }) =>
+      cluster ? (protocolNamed(cluster.protocol).instances?.values ?? []) : [],
+    );
+    this.keys = [...new Set(commands.flatMap((one) => textsIn(one, 'key')))];
+    const entries = commands.map(shortCommand);
+    this.#all = [otherWord, '', ...entries, ...this.keys, ...values, ...decisions, changeWord];
+  }
+
+  numberOf(text: string): number {
+    return Math.max(0, this.#all.indexOf(text));
+  }
+
+  /** An entry may be a batch. Its first command stands for it. */
+  numberOfEntry({
+    kind,
+    batch: { command, label = '' },
+  }: Pick<EntrySummary, 'kind' | 'batch'>): number {
+    if (kind === 'config') return this.numberOf(changeWord);
+    return this.numberOf(command ? shortCommand(command) : label);
+  }
+
+  at(number: number): string {
+    return this.#all[number] ?? otherWord;
+  }
+}
+
+/** The nearest number that a report can carry. */
+export const counted = (number: number): number =>
+  Math.min(lessonLimits.countMax, Math.max(0, Math.round(number) || 0));
+
+function clockFault(rate: number): ReplicaReport['clock'] {
+  if (rate === 1) return null;
+  return rate < 1 ? 'slow' : 'fast';
+}
+
+/** The part of a report that is the state of the replica. */
+export function reportOn(state: ControlledState, protocol: RoomProtocolName, words: Words) {
+  const { role, leader, term, commitIndex, log, configuration, instances } = state.summary;
+  const values = protocolNamed(protocol).instances?.values;
+  const begun = instances ? [...instances.past, instances.open] : [];
+  const { faults, clock, disk } = state.settings;
+  const peers = (has: (fault: LinkFault) => boolean): readonly MemberId[] =>
+    faults
+      .filter(has)
+      .map(({ peer }) => peer)
+      .slice(0, roles.length);
+  return {
+    condition: state.condition,
+    leads: role === 'leader',
+    follows: leader,
+    term: counted(term),
+    committed: counted(commitIndex),
+    voters: configuration.voters.slice(0, roles.length),
+    log: log.map((entry) => words.numberOfEntry(entry)),
+    indexes: log.map(({ index }) => counted(index)),
+    cutTo: peers((fault) => cuts(fault, 'out')),
+    cutFrom: peers((fault) => cuts(fault, 'in')),
+    isDelayed: faults.some(({ delayMs }) => delayMs > 0),
+    clock: clockFault(clock.rate),
+    disk: disk?.type ?? null,
+    isLying: state.lies.length > 0,
+    isRecovering: state.summary.isRecovering ?? false,
+    hasStoppedVoting: role === 'stopped',
+    store: state.store
+      .filter(([key]) => words.keys.includes(key))
+      .map(([key, value]) => [words.numberOf(key), words.numberOf(value)] as const),
+    decisions: begun
+      .flatMap(({ decision }) => (decision === null ? [] : (values?.[decision] ?? [])))
+      .slice(-lessonLimits.itemsMax)
+      .map((value) => words.numberOf(value)),
+  };
+}
+
+export function reportOnDesk(desk: DeskView): NonNullable<ReplicaReport['desk']> {
+  const { phase, line, lever, watch } = desk;
+  return {
+    phase,
+    line: line.number,
+    isAsleep: lever === 'asleep',
+    sessions: watch?.here.length ?? 0,
+  };
+}
+
+/** `null` if no lesson asks for this event. */
+export function noteOn(event: ProtocolEvent): Note | null {
+  const note = eventNames.find((name) => name === event.note);
+  if (!note) return null;
+  const { coin, phase, view, last, votes, without, removed, winner } = event;
+  const named: unknown[] = [votes, without, removed, winner].flat();
+  return {
+    note,
+    number: counted(Number(coin ?? view ?? phase ?? last)),
+    ids: named
+      .filter((id): id is MemberId => typeof id === 'string' && isMemberId(id))
+      .slice(0, roles.length),
+    reason: refusalReasons.find((reason) => reason === event['reason']) ?? null,
+  };
+}
+
+/** A report in the lesson's words. */
+export function replicaFrom(report: ReplicaReport, name: string, words: Words): ReportedReplica {
+  const answers = report.answers.map(
+    (one) => one && { ...one, value: one.value === null ? null : words.at(one.value) },
+  );
+  return {
+    ...report,
+    name,
+    log: report.log.map((entry) => words.at(entry)),
+    firstEntry: words.at(report.firstEntry),
+    asked: report.asked.map((command) => words.at(command)),
+    store: Object.fromEntries(report.store.map(([key, value]) => [words.at(key), words.at(value)])),
+    decisions: report.decisions.map((value) => words.at(value)),
+    answers,
+    answer: answers.at(-1) ?? null,
+  };
+}

@@ -1,0 +1,61 @@
+/**
+ * Keeps the roles of a lesson with cards secret (T6). The conductor has the true cast. Everybody else gets one in which
+ * the letters follow the order of the ids, and each player gets its own true letter, sealed.
+ */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { Lesson } from '../lesson.ts';
+import type { Player, LessonRole, LessonRun } from '../messages.ts';
+import {
+  lessonClusterOf,
+  hasCards,
+  isElected,
+  isSecret,
+  playersOf,
+  secretStep,
+  sorted,
+  stepOf,
+} from '../run.ts';
+
+/** From the start of a lesson with cards until the vote on them has closed. */
+export const areRolesSecret = (lesson: Lesson, run: LessonRun): boolean =>
+  run.phase !== 'verdict' &&
+  (secretStep(lesson, run) !== undefined || lesson.steps.slice(run.step).some(isSecret));
+
+/** `run` as every member may know it. It tells who plays, and who the suspects of an open question are. */
+export function publicRun(lesson: Lesson, run: LessonRun): LessonRun {
+  if (!areRolesSecret(lesson, run)) return run;
+  const { ask } = stepOf(lesson, run);
+  const suspects = ask && 'suspects' in ask ? playersOf(lesson, run, ask.suspects) : [];
+  const others = run.cast.filter((one) => !suspects.includes(one));
+  const shown = [suspects, others].flatMap((group) =>
+    sorted(group).map((player, i) => ({ ...player, role: (group[i] as Player).role })),
+  );
+  return {
+    ...run,
+    cast: run.cast.flatMap(({ role }) => shown.filter((one) => one.role === role)),
+    results: run.results.map((result) => ({ ...result, source: '' })),
+  };
+}
+
+/** The public run as the holder of a card knows it: its own role is true. */
+export function withCard(run: LessonRun, holder: MemberId, role: LessonRole): LessonRun {
+  const own = run.cast.find(({ id }) => id === holder);
+  const other = run.cast.find((one) => one.role === role);
+  if (!own || !other) return run;
+  const cast = run.cast.map((one) => {
+    if (one === other) return { ...own, role };
+    return one === own ? { ...other, role: own.role } : one;
+  });
+  return { ...run, cast };
+}
+
+/**
+ * The order of the ring, which every member knows. With cards it follows the ids. Only in a protocol whose first
+ * leader has the first seat, L must sit there.
+ */
+export function secretSeatsOf(lesson: Lesson, run: LessonRun): readonly MemberId[] {
+  const players = playersOf(lesson, run, 'all');
+  if (!hasCards(lesson)) return players.map(({ id }) => id);
+  const first = isElected(lessonClusterOf(lesson, run)) ? [] : playersOf(lesson, run, 'L');
+  return [...new Set([...first, ...sorted(players)])].map(({ id }) => id);
+}

@@ -1,0 +1,42 @@
+/** The scenes of the running step: a live one for the hall, and a few to show the step again. */
+import { isSame } from '#protocols/shared/kit/same.ts';
+import { sceneLimits, type Scene, type SceneReplay } from '#runtime/hall/scene.ts';
+
+/** The live scene changes at most this often, in ms. Each change goes to the whole hall. */
+const livePauseMs = 1_000;
+/** With more scenes than this, every second one is dropped. */
+const keptMax = 64;
+
+export class StepScenes {
+  /** `null` until the step has a scene. */
+  live: Scene | null = null;
+  #kept: { readonly at: number; readonly scene: Scene }[] = [];
+  /** In ms since the step began. */
+  #now = 0;
+  #liveAt = -Infinity;
+
+  /** `ms` have passed. `scene`: how the cluster looks now; `null` if nothing has changed. */
+  tick(ms: number, scene: Scene | null): void {
+    this.#now += ms;
+    if (this.#kept.length >= keptMax) this.#kept = this.#kept.filter((_, i) => i % 2 === 0);
+    if (scene && !isSame(scene, this.#kept.at(-1)?.scene))
+      this.#kept.push({ at: this.#now, scene });
+    const newest = this.#kept.at(-1)?.scene ?? null;
+    if (newest === this.live || this.#now - this.#liveAt < livePauseMs) return;
+    this.live = newest;
+    this.#liveAt = this.#now;
+  }
+
+  /** The first scene and some later ones, evenly spread. The last one is left out: the result shows it. */
+  replay(): SceneReplay {
+    const before = this.#kept.length > 1 ? this.#kept.slice(0, -1) : this.#kept;
+    const count = Math.min(before.length, sceneLimits.earlierMax);
+    const chosen = Array.from({ length: count }, (_, i) =>
+      Math.round((i * (before.length - 1)) / Math.max(1, count - 1)),
+    );
+    const earlier = before
+      .filter((_, i) => chosen.includes(i))
+      .map(({ at, scene }) => ({ seconds: Math.round((this.#now - at) / 1_000), scene }));
+    return { earlier, shown: 0 };
+  }
+}

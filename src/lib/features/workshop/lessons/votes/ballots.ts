@@ -1,0 +1,147 @@
+/** Who has voted what in a workshop. Only facilitators have this. A round of a question is named by its turn. */
+import * as v from 'valibot';
+import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { textSchema, type Frozen } from '#protocols/shared/contract/summary.ts';
+import { lessonLimits, type Poll, type Vote } from '../messages.ts';
+
+const { votersMax, pastMax, questionsMax, nameMax } = lessonLimits;
+/** Two for each question of the finished lessons and of the running one. */
+const roundsMax = 2 * questionsMax * (pastMax + 1);
+const noAnswer = '-';
+
+export const ballotsSchema = v.strictObject({
+  turns: v.pipe(v.array(integerSchema), v.maxLength(roundsMax)),
+  /** Id, name, and one character for each of `turns`: the answer, or a hyphen. */
+  voters: v.pipe(
+    v.array(
+      v.strictTuple([
+        replicaIdSchema,
+        textSchema(nameMax),
+        v.pipe(textSchema(roundsMax), v.regex(/^[\d-]*$/)),
+      ]),
+    ),
+    v.maxLength(votersMax),
+  ),
+});
+export type StoredBallots = Frozen<v.InferOutput<typeof ballotsSchema>>;
+
+export class Ballots {
+  /** Grows with every change. */
+  version = 0;
+  /** Everybody who has voted, in the order of their first votes, with the name that they last had. */
+  readonly #names = new Map<MemberId, string>();
+  /** By turn, oldest first: the answer of each voter. */
+  readonly #rounds = new Map<number, Map<MemberId, number>>();
+
+  constructor({ turns, voters }: StoredBallots = { turns: [], voters: [] }) {
+    for (const [id, name] of voters) this.#names.set(id, name);
+    for (const [i, turn] of turns.entries()) {
+      const given = voters.filter(([, , answers]) => (answers[i] ?? noAnswer) !== noAnswer);
+      this.#rounds.set(turn, new Map(given.map(([id, , answers]) => [id, Number(answers[i])])));
+    }
+  }
+
+  get names(): ReadonlyMap<MemberId, string> {
+    return this.#names;
+  }
+
+  get stored(): StoredBallots {
+    const rounds = [...this.#rounds.values()];
+    const answersOf = (id: MemberId) => rounds.map((round) => round.get(id) ?? noAnswer).join('');
+    return {
+      turns: [...this.#rounds.keys()],
+      voters: [...this.#names].map(([id, name]) => [id, name, answersOf(id)]),
+    };
+  }
+
+  /**
+   * Counts a vote in the place of this voter's earlier one in that round. If `votersMax` people have voted, the newest
+   * of them who is gone is forgotten: so a script that comes with new keys pushes out only its own votes.
+   */
+  cast(id: MemberId, { turn, answer }: Vote, isHere: (id: MemberId) => boolean): void {
+    if (this.answersIn(turn).get(id) === answer) return;
+    if (!this.#names.has(id)) {
+      if (this.#names.size >= votersMax) {
+        const gone = [...this.#names.keys()].findLast((other) => !isHere(other));
+        if (!gone) return;
+        this.#forget(gone);
+      }
+      this.#names.set(id, '');
+    }
+    const round = this.#rounds.get(turn) ?? new Map<MemberId, number>();
+    this.#rounds.set(turn, round.set(id, answer));
+    this.version++;
+  }
+
+  /** @param nameOf `undefined` keeps the name that a voter had */
+  rename(nameOf: (id: MemberId) => string | undefined): void {
+    for (const [id, before] of this.#names) {
+      const name = nameOf(id)?.slice(0, nameMax) ?? before;
+      if (name === before) continue;
+      this.#names.set(id, name);
+      this.version++;
+    }
+  }
+
+  /** Gives the votes of `from` to `to`. In a round in which both have voted, the vote of `to` stays. */
+  move(from: MemberId, to: MemberId): void {
+    const name = this.#names.get(from);
+    if (name === undefined || from === to) return;
+    for (const round of this.#rounds.values()) {
+      const answer = round.get(to) ?? round.get(from);
+      if (answer !== undefined) round.set(to, answer);
+    }
+    this.#forget(from);
+    this.#names.set(to, name);
+    this.version++;
+  }
+
+  /** Forgets all other rounds. */
+  keep(turns: readonly number[]): void {
+    for (const turn of this.#rounds.keys()) {
+      if (turns.includes(turn)) continue;
+      this.#rounds.delete(turn);
+      this.version++;
+    }
+  }
+
+  answersIn(turn: number): ReadonlyMap<MemberId, number> {
+    return this.#rounds.get(turn) ?? new Map();
+  }
+
+  /** How many have chosen each of so many answers. */
+  counts(turn: number, answers: number): number[] {
+    const counts = Array.from({ length: answers }, () => 0);
+    for (const answer of this.answersIn(turn).values())
+      if (answer < answers) counts[answer] = (counts[answer] ?? 0) + 1;
+    return counts;
+  }
+
+  /** The newest vote of each voter. */
+  newest(): ReadonlyMap<MemberId, Vote> {
+    const votes = new Map<MemberId, Vote>();
+    for (const [turn, round] of [...this.#rounds].reverse())
+      for (const [id, answer] of round) if (!votes.has(id)) votes.set(id, { turn, answer });
+    return votes;
+  }
+
+  /** The answer of each voter to `poll`: that of the second round if they gave one, otherwise that of the first. */
+  lastAnswers({ turns }: Pick<Poll, 'turns'>): ReadonlyMap<MemberId, number> {
+    return new Map(turns.flatMap((turn) => [...this.answersIn(turn)]));
+  }
+
+  /** One point for each right answer to `polls`. Somebody without a point is missing. */
+  scores(polls: readonly Poll[]): ReadonlyMap<MemberId, number> {
+    const scores = new Map<MemberId, number>();
+    for (const poll of polls)
+      for (const [id, answer] of this.lastAnswers(poll))
+        if (answer === poll.right) scores.set(id, (scores.get(id) ?? 0) + 1);
+    return scores;
+  }
+
+  #forget(id: MemberId): void {
+    this.#names.delete(id);
+    for (const round of this.#rounds.values()) round.delete(id);
+  }
+}

@@ -1,0 +1,13 @@
+<script lang="ts">
+  import type { AgendaItem } from '#features/workshop/lessons/agenda.ts';
+  import { unknownIn } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
+
+  /** Says so if this version does not have the lesson or the scenario of `item`. */
+  const { item }: { item: AgendaItem } = $props();
+</script>
+
+{#await unknownIn(item) then unknown}
+  {#if unknown !== ''}<p class="small tone-fail">{unknown} The other items work.</p>{/if}
+{:catch}
+  <p class="small tone-unknown">The scenario did not load.</p>
+{/await}

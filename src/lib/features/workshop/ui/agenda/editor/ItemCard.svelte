@@ -1,0 +1,179 @@
+<script lang="ts">
+  import { tick, untrack } from 'svelte';
+  import { agendaLimits, faultOf, type AgendaItem } from '#features/workshop/lessons/agenda.ts';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import { minutesOf, titleOf } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
+  import type { AgendaDraft, DraftRow } from './draft.svelte.ts';
+  import Facts from '../Facts.svelte';
+  import { itemFacts, kindWords, orderWarning } from '../facts.ts';
+  import ItemProblem from '../ItemProblem.svelte';
+  import QuestionFields from './QuestionFields.svelte';
+  import TextField from '../TextField.svelte';
+
+  /** One item in the editor. An unfinished one is open at first. */
+  interface Props {
+    readonly draft: AgendaDraft;
+    readonly row: DraftRow;
+    readonly index: number;
+    readonly onRemove: () => void;
+  }
+  const { draft, row, index, onRemove }: Props = $props();
+  const { item } = $derived(row);
+  const facts = $derived(itemFacts(item));
+  const fault = $derived(faultOf(item));
+  const warning = $derived(orderWarning(draft.agenda.items, index));
+  const number = $derived(index + 1);
+  let isOpen = $state(untrack(() => fault !== ''));
+  const change = (changed: AgendaItem) => draft.change(row.key, changed);
+
+  /** A browser takes the focus from an element that moves. */
+  async function move(by: 1 | -1) {
+    const focused = document.activeElement as HTMLElement | null;
+    draft.move(index, by);
+    await tick();
+    focused?.focus();
+  }
+
+  function onkeydown(event: KeyboardEvent) {
+    if (!event.altKey || (event.key !== 'ArrowUp' && event.key !== 'ArrowDown')) return;
+    event.preventDefault();
+    void move(event.key === 'ArrowUp' ? -1 : 1);
+  }
+
+  const withUsualTime = ({ minutes: _minutes, ...rest }: AgendaItem): AgendaItem => rest;
+
+  /** An empty field means the usual time. */
+  function setMinutes({ valueAsNumber }: HTMLInputElement) {
+    const minutes = Math.min(agendaLimits.minutesMax, Math.max(0, Math.round(valueAsNumber)));
+    change(Number.isNaN(minutes) ? withUsualTime(item) : { ...item, minutes });
+  }
+</script>
+
+<li class="surface stack" data-key={row.key}>
+  <div class="head">
+    <div>
+      <p class="small soft">
+        {`${number}. ${kindWords[item.type]} · ${minutesOf(item)} min${item.note ? ' · with a note' : ''}`}
+      </p>
+      <h3 dir="auto">{titleOf(item)}</h3>
+    </div>
+    <div class="row tight">
+      <button
+        class="icon quiet up"
+        type="button"
+        aria-label="Move item {number} up"
+        aria-disabled={index === 0}
+        {onkeydown}
+        onclick={() => move(-1)}
+      >
+        <Icon name="down" />
+      </button>
+      <button
+        class="icon quiet"
+        type="button"
+        aria-label="Move item {number} down"
+        aria-disabled={number === draft.rows.length}
+        {onkeydown}
+        onclick={() => move(1)}
+      >
+        <Icon name="down" />
+      </button>
+      <button
+        class="compact"
+        type="button"
+        aria-label="Edit item {number}"
+        aria-expanded={isOpen}
+        {onkeydown}
+        onclick={() => (isOpen = !isOpen)}
+      >
+        Edit
+      </button>
+      <button
+        class="quiet compact"
+        type="button"
+        aria-label="Remove item {number}"
+        {onkeydown}
+        onclick={onRemove}
+      >
+        Remove
+      </button>
+    </div>
+  </div>
+  {#if facts}<div><Facts {facts} /></div>{/if}
+  <ItemProblem {item} />
+  {#if warning !== ''}<p class="row small tone-unknown">
+      <Icon name="warning" size={16} />{warning}
+    </p>{/if}
+  {#if fault !== '' && !isOpen}<p class="small tone-fail">{fault}</p>{/if}
+  {#if isOpen}
+    {#if item.type === 'question'}
+      <QuestionFields {item} onChange={change} />
+    {:else if item.type === 'sentence'}
+      <TextField
+        label="Sentence for all screens"
+        value={item.text}
+        lengthMax={agendaLimits.textMax}
+        rows={2}
+        onChange={(text) => change({ ...item, text })}
+      />
+    {/if}
+    <div class="extras">
+      <TextField
+        label="Private note"
+        value={item.note ?? ''}
+        lengthMax={agendaLimits.noteMax}
+        rows={2}
+        onChange={(note) => change({ ...item, note })}
+      />
+      <label class="stack tight">
+        Minutes
+        <input
+          type="number"
+          min="0"
+          max={agendaLimits.minutesMax}
+          value={item.minutes}
+          placeholder={String(minutesOf(item))}
+          oninput={({ currentTarget }) => setMinutes(currentTarget)}
+        />
+      </label>
+    </div>
+  {/if}
+</li>
+
+<style>
+  li {
+    grid-template-columns: minmax(0, 1fr);
+    padding: var(--s3) var(--s4);
+  }
+
+  .head {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--s1) var(--s2);
+    align-items: start;
+  }
+
+  .head > :first-child {
+    flex: 1 1 14rem;
+    min-width: 0;
+  }
+
+  h3 {
+    font-size: var(--t-m);
+  }
+
+  .up :global(svg) {
+    rotate: 180deg;
+  }
+
+  [aria-expanded='true'] {
+    background: var(--sunken);
+  }
+
+  .extras {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) 5.5rem;
+    gap: var(--s2);
+    align-items: start;
+  }
+</style>

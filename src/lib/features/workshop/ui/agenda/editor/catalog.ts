@@ -1,0 +1,62 @@
+/** All that a lecturer can add to an agenda, in groups. */
+import { protocolNamed, protocolNames } from '#protocols/registry.ts';
+import { agendaLimits, type AgendaItem } from '#features/workshop/lessons/agenda.ts';
+import { chapters } from '#features/workshop/lessons/chapters.ts';
+import { lessons } from '#features/workshop/lessons/content/index.ts';
+import { titleOf } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
+import { itemFacts, type ItemFacts } from '../facts.ts';
+
+export interface CatalogEntry {
+  readonly item: AgendaItem;
+  readonly facts: ItemFacts;
+}
+
+export interface CatalogGroup {
+  readonly title: string;
+  readonly entries: readonly CatalogEntry[];
+}
+
+const entryOf = (item: AgendaItem, more: Partial<ItemFacts> = {}): CatalogEntry => ({
+  item,
+  facts: { ...(itemFacts(item) as ItemFacts), ...more },
+});
+
+export const lessonGroups: readonly CatalogGroup[] = chapters.map((title, number) => ({
+  title,
+  entries: lessons
+    .filter(({ chapter }) => chapter === number)
+    .map(({ id }) => entryOf({ type: 'lesson', id })),
+}));
+
+/** As on the page *Scenarios*: those of each protocol, and its classic mistakes. */
+export async function scenarioGroups(): Promise<readonly CatalogGroup[]> {
+  const { mistakesOf } = await import('#ui/screens/alone/scenarios.ts');
+  const groups = protocolNames.map(async (protocol) => {
+    const harness = await protocolNamed(protocol).harness();
+    const entriesOf = (scenarios: typeof harness.scenarios) =>
+      scenarios.map(({ name, title, tasks }) =>
+        entryOf(
+          { type: 'scenario', protocol, name, title: title.slice(0, agendaLimits.titleMax) },
+          { isAloneOnly: tasks !== undefined },
+        ),
+      );
+    const { title } = protocolNamed(protocol);
+    return [
+      { title, entries: entriesOf(harness.scenarios) },
+      { title: `${title}: classic mistakes`, entries: entriesOf(mistakesOf(harness)) },
+    ];
+  });
+  return (await Promise.all(groups)).flat();
+}
+
+/** The entries that have every word of `query` in their group, title, goal or protocols. No group is empty. */
+export function matching(groups: readonly CatalogGroup[], query: string): readonly CatalogGroup[] {
+  const words = query.toLowerCase().split(/\s+/);
+  return groups.flatMap(({ title, entries }) => {
+    const found = entries.filter(({ item, facts }) => {
+      const text = `${title} ${titleOf(item)} ${facts.goal} ${facts.protocols}`.toLowerCase();
+      return words.every((word) => text.includes(word));
+    });
+    return found.length > 0 ? { title, entries: found } : [];
+  });
+}

@@ -1,0 +1,96 @@
+/** The agenda in the editor. Every change is saved at once. */
+import {
+  agendaLimits,
+  agendaVersion,
+  type Agenda,
+  type AgendaItem,
+} from '#features/workshop/lessons/agenda.ts';
+import { titleOf, totalMinutes } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
+import { keepAgenda, type KeptAgenda } from '#features/workshop/ui/lessons/agendas/kept-agendas.ts';
+
+/** `key` stays with an item while it moves and changes. */
+export interface DraftRow {
+  readonly key: number;
+  readonly item: AgendaItem;
+}
+
+export class AgendaDraft {
+  title = $state('');
+  rows = $state.raw<readonly DraftRow[]>([]);
+  /** What can be brought back, the newest last. */
+  removed = $state.raw<readonly { readonly row: DraftRow; readonly index: number }[]>([]);
+  /** What the last change of the list did, as a sentence. */
+  said = $state('');
+  /** `false` if the browser has refused the last change. */
+  isSaved = $state(true);
+  readonly isForeign: boolean;
+  readonly #id: string;
+  #keys = 0;
+
+  readonly agenda: Agenda = $derived({
+    version: agendaVersion,
+    title: this.title,
+    items: this.rows.map(({ item }) => item),
+  });
+  readonly isFull = $derived(this.rows.length >= agendaLimits.itemsMax);
+
+  constructor({ id, agenda, isForeign }: KeptAgenda) {
+    this.#id = id;
+    this.isForeign = isForeign;
+    this.follow(agenda);
+  }
+
+  /** Shows `agenda`, which is saved already. */
+  follow({ title, items }: Agenda): void {
+    this.title = title;
+    this.rows = items.map((item) => ({ key: this.#keys++, item }));
+  }
+
+  rename(title: string): void {
+    this.title = title;
+    this.#save(this.rows);
+  }
+
+  /** Puts it at the end. Does nothing if the agenda is full. */
+  add(item: AgendaItem): void {
+    if (this.isFull) return;
+    this.#save([...this.rows, { key: this.#keys++, item }]);
+    const full = this.isFull ? ' It is full.' : '';
+    this.said = `Added as item ${this.rows.length}. The agenda takes ${totalMinutes(this.agenda)} minutes.${full}`;
+  }
+
+  change(key: number, item: AgendaItem): void {
+    this.#save(this.rows.map((row) => (row.key === key ? { key, item } : row)));
+  }
+
+  /** Does nothing at that end of the list. */
+  move(index: number, by: 1 | -1): void {
+    const row = this.rows[index];
+    if (!row || !this.rows[index + by]) return;
+    this.#save(this.rows.toSpliced(index, 1).toSpliced(index + by, 0, row));
+    this.said = `“${titleOf(row.item)}” is now item ${index + by + 1}.`;
+  }
+
+  remove(index: number): void {
+    const row = this.rows[index];
+    if (!row) return;
+    this.removed = [...this.removed, { row, index }];
+    this.#save(this.rows.toSpliced(index, 1));
+    this.said = `“${titleOf(row.item)}” is removed.`;
+  }
+
+  /** Brings back what was removed last, and returns its key; `null` if it cannot. */
+  undo(): number | null {
+    const last = this.removed.at(-1);
+    if (!last || this.isFull) return null;
+    this.removed = this.removed.slice(0, -1);
+    this.#save(this.rows.toSpliced(last.index, 0, last.row));
+    this.said = `“${titleOf(last.row.item)}” is back.`;
+    return last.row.key;
+  }
+
+  #save(rows: readonly DraftRow[]): void {
+    this.rows = rows;
+    this.isSaved = keepAgenda(this.#id, this);
+  }
+}

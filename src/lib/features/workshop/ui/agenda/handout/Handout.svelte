@@ -1,0 +1,132 @@
+<script lang="ts">
+  import type { Agenda } from '#features/workshop/lessons/agenda.ts';
+  import { count } from '#ui/base/kit/words/amounts.ts';
+  import Choice from '#ui/base/kit/Choice.svelte';
+  import {
+    agendaTitle,
+    lessonIn,
+    minutesOf,
+    titleOf,
+    totalMinutes,
+  } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
+  import Title from '#ui/base/site/Title.svelte';
+  import Facts from '../Facts.svelte';
+  import { itemFacts, kindWords } from '../facts.ts';
+  import { printedQuestions, withLetters } from './handout.ts';
+  import Paper from '../Paper.svelte';
+
+  /** An agenda on paper: for students without answers, or for the lecturer with answers and notes. */
+  interface Props {
+    readonly agenda: Agenda;
+    /** Whether only the students' handout is offered. */
+    readonly isForStudents?: boolean;
+    readonly onClose: () => void;
+  }
+  const { agenda, isForStudents = false, onClose }: Props = $props();
+  let hasAnswers = $state(false);
+  const startOf = (index: number) =>
+    totalMinutes({ ...agenda, items: agenda.items.slice(0, index) });
+</script>
+
+<Title title="Handout" />
+
+<Paper>
+  {#snippet tools()}
+    <button type="button" onclick={onClose}>Back</button>
+    {#if !isForStudents}
+      <Choice
+        label="Handout"
+        options={['For students', 'For the lecturer']}
+        chosen={Number(hasAnswers)}
+        onChoose={(index) => (hasAnswers = index === 1)}
+      />
+    {/if}
+  {/snippet}
+  <h1 dir="auto">{agendaTitle(agenda)}</h1>
+  <p class="soft">
+    {`${count(agenda.items.length, 'item')}, ${count(totalMinutes(agenda), 'minute')}.`}
+    {hasAnswers
+      ? 'For the lecturer: with answers and private notes.'
+      : 'Guess first, and mark your answer.'}
+    {#if agenda.items.some(lessonIn)}In a lesson, L, A, B and so on are computers. L leads at first.{/if}
+  </p>
+  {#each agenda.items as item, index (index)}
+    {@const facts = itemFacts(item)}
+    {@const lesson = lessonIn(item)}
+    <section>
+      <p class="small soft">
+        {`${index + 1}. ${kindWords[item.type]} · ${minutesOf(item)} min${hasAnswers ? `, from minute ${startOf(index)}` : ''}`}
+      </p>
+      <h2 dir="auto">{titleOf(item)}</h2>
+      {#if facts}<Facts {facts} />{/if}
+      {#each printedQuestions(item, hasAnswers) as { text, answers, right, why }, i (i)}
+        {#if lesson}<p class="question">{text}</p>{/if}
+        <ul>
+          {#each answers as answer, place (place)}
+            <li dir="auto" class:right={place === right}>
+              <span class="box" aria-hidden="true">{place === right ? '✓' : ''}</span>
+              {answer}{#if place === right}<span dir="ltr">(right)</span>{/if}
+            </li>
+          {/each}
+        </ul>
+        {#if why !== ''}<p dir="auto">{why}</p>{/if}
+      {/each}
+      {#if hasAnswers && lesson}
+        <p><strong>Many people believe:</strong> {lesson.notes.belief}</p>
+        <p><strong>The lesson shows:</strong> {withLetters(lesson.verdict)}</p>
+        {#if lesson.realCase}
+          <p><strong>The real case:</strong> {lesson.realCase.text}</p>
+          <p><strong>Where our model differs:</strong> {lesson.realCase.model}</p>
+          {#each lesson.realCase.sources as { title, href } (href)}
+            <p class="source small">{title}: <a {href} translate="no">{href}</a></p>
+          {/each}
+        {/if}
+        <p><strong>Ask afterwards:</strong> {lesson.notes.talk}</p>
+      {:else if facts && !hasAnswers}
+        <p class="lines small soft">What happened?</p>
+      {/if}
+      {#if hasAnswers && item.note}<p>
+          <strong>Your note:</strong> <bdi dir="auto">{item.note}</bdi>
+        </p>{/if}
+    </section>
+  {/each}
+</Paper>
+
+<style>
+  .question {
+    margin-top: var(--s2);
+    font-weight: var(--semibold);
+  }
+
+  li {
+    display: flex;
+    gap: var(--s2);
+    padding-block: 2px;
+  }
+
+  li span {
+    flex: none;
+  }
+
+  .box {
+    width: 1.1em;
+    height: 1.1em;
+    margin-top: 0.15em;
+    line-height: 1;
+    text-align: center;
+    border: 1px solid;
+  }
+
+  .right {
+    font-weight: var(--bold);
+  }
+
+  .source {
+    overflow-wrap: anywhere;
+  }
+
+  .lines {
+    height: 4em;
+    margin-top: var(--s2);
+  }
+</style>

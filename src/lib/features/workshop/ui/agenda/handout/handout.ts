@@ -1,0 +1,36 @@
+/** The questions of a handout. */
+import type { AgendaItem } from '#features/workshop/lessons/agenda.ts';
+import { lessonIn } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
+
+export interface PrintedQuestion {
+  readonly text: string;
+  /** Empty if the answers are people. */
+  readonly answers: readonly string[];
+  readonly right: number | null;
+  readonly why: string;
+}
+
+/** On paper, nobody has a role yet, so a computer is its letter. */
+export const withLetters = (text: string): string => text.replace(/\{([A-Z])\}/g, '$1');
+
+/** Students get only the first question of a lesson, because a later one may tell the answer to it. */
+export function printedQuestions(
+  item: AgendaItem,
+  hasAnswers: boolean,
+): readonly PrintedQuestion[] {
+  const asked = (lessonIn(item)?.steps ?? []).flatMap(({ ask }): PrintedQuestion | [] => {
+    if (!ask) return [];
+    const choices = 'answers' in ask ? ask : { answers: [], right: null };
+    const text = withLetters(`${ask.given} ${ask.text}`);
+    return {
+      text,
+      answers: choices.answers.map(withLetters),
+      right: choices.right,
+      why: withLetters(ask.why),
+    };
+  });
+  const all = item.type === 'question' ? [item] : asked;
+  return hasAnswers
+    ? all
+    : all.slice(0, 1).map(({ text, answers }) => ({ text, answers, right: null, why: '' }));
+}

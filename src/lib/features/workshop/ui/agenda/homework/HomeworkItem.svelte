@@ -1,0 +1,78 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { faultOf, type AgendaItem } from '#features/workshop/lessons/agenda.ts';
+  import type { Lesson } from '#features/workshop/lessons/lesson.ts';
+  import { stepToContinue } from '#features/workshop/ui/learn/standing.ts';
+  import {
+    lessonIn,
+    titleOf,
+    unknownIn,
+  } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
+  import { ScenarioPlayer } from '#features/workshop/ui/lessons/scenario/scenario-player.svelte.ts';
+  import { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated.ts';
+  import type { Homework } from './homework.svelte.ts';
+  import HomeworkLesson from './HomeworkLesson.svelte';
+  import HomeworkScenario from './HomeworkScenario.svelte';
+  import HomeworkSlide from './HomeworkSlide.svelte';
+  import HomeworkText from './HomeworkText.svelte';
+
+  /** Opens one item where the person stopped. Each item needs a component of its own. */
+  const props: { homework: Homework; item: AgendaItem } = $props();
+  const { homework, item } = untrack(() => ({ ...props }));
+  const { index, step } = homework.standing;
+  const next = index + 1 < homework.agenda.items.length ? 'Next item' : 'Finish';
+
+  function openLesson(lesson: Lesson): Promise<SimulatedLesson> {
+    const bookmark = { id: lesson.id, title: lesson.title, step };
+    const seed = Math.floor(Math.random() * 2 ** 30);
+    return SimulatedLesson.open(lesson, seed, stepToContinue(lesson, { done: [], bookmark }));
+  }
+
+  /** A sentence if the item cannot be played, and `null` for an own text. */
+  async function open(): Promise<SimulatedLesson | ScenarioPlayer | string | null> {
+    const problem = faultOf(item) || (await unknownIn(item));
+    const lesson = lessonIn(item);
+    if (problem !== '') return problem;
+    if (lesson) return openLesson(lesson);
+    return item.type === 'scenario' ? ScenarioPlayer.open(item.protocol, item.name) : null;
+  }
+  const opening = open().catch(
+    () => 'This item did not load. Check your network, and reload this page.',
+  );
+</script>
+
+{#await opening}
+  <p class="entering" role="status">Loading…</p>
+{:then opened}
+  {#if typeof opened === 'string'}
+    <HomeworkSlide
+      {homework}
+      title={titleOf(item)}
+      remark="cannot be played"
+      next="Skip"
+      onBack={() => homework.go(-1)}
+      onNext={() => homework.go(1)}
+    >
+      <p class="problem" role="alert">{opened}</p>
+      {#snippet caption()}<p>Your answers are kept. You can go on with the next item.</p>{/snippet}
+    </HomeworkSlide>
+  {:else if opened instanceof SimulatedLesson}
+    <HomeworkLesson {homework} played={opened} {next} />
+  {:else if opened && item.type === 'scenario'}
+    <HomeworkScenario
+      {homework}
+      player={opened}
+      href="#/scenarios/{item.protocol}/{item.name}"
+      {next}
+    />
+  {:else if 'text' in item}
+    <HomeworkText {homework} {item} {next} />
+  {/if}
+{/await}
+
+<style>
+  .problem {
+    place-self: center;
+    padding: var(--s4);
+  }
+</style>

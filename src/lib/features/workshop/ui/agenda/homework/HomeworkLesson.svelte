@@ -1,0 +1,76 @@
+<script lang="ts">
+  import { onMount, untrack } from 'svelte';
+  import { markDone } from '#features/workshop/ui/learn/progress.ts';
+  import { LessonAlone } from '#features/workshop/ui/lessons/alone/alone.svelte.ts';
+  import LessonSlide from '#features/workshop/ui/lessons/slide/LessonSlide.svelte';
+  import LivePicture from '#features/workshop/ui/lessons/slide/LivePicture.svelte';
+  import type { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated.ts';
+  import StepButtons from '#features/workshop/ui/lessons/slide/StepButtons.svelte';
+  import type { LessonActions } from '#features/workshop/ui/lessons/view.ts';
+  import { setRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import { setLookBack } from '#ui/cluster/time/context.ts';
+  import type { Homework } from './homework.svelte.ts';
+
+  /** A lesson as homework: it notes the step and the answers. */
+  const { homework, played, next }: { homework: Homework; played: SimulatedLesson; next: string } =
+    $props();
+  const alone = new LessonAlone(untrack(() => played));
+  setLookBack(() => alone.lookBack);
+  setRoomProtocol(() => alone.picture.header.protocol);
+  $effect(() => () => alone.lookBack.close());
+
+  const place = untrack(() => ({
+    index: homework.standing.index,
+    count: homework.agenda.items.length,
+  }));
+  const view = $derived({ ...alone.view, place });
+  const { step, phase, question } = $derived(view);
+
+  const actions: LessonActions = {
+    press: () => alone.press(),
+    undo: () => alone.undo(),
+    answer(answer) {
+      const chosen = question?.answers.find((one) => one.answer === answer)?.text ?? '';
+      const asked = `${question?.given} ${question?.text}`;
+      homework.keep({ step, question: asked, answer, chosen, outcome: null });
+      alone.answer(answer);
+    },
+  };
+
+  // After a reload, the lesson goes on at its open question. An accusation has new cards, and is asked anew.
+  onMount(() => {
+    const given = homework.answerAt(step);
+    if (given && question && !question.isAccusation) alone.answer(given.answer);
+  });
+
+  function note(): void {
+    const { poll, own, record } = view;
+    homework.change({ step });
+    const given = poll && homework.answerAt(poll.step);
+    if (poll && given && own?.chosen === given.answer) {
+      const right = poll.answers[poll.right ?? -1]?.text ?? null;
+      homework.keep({ ...given, outcome: { right, isRight: own.isRight ?? false, why: poll.why } });
+    }
+    if (!record) return;
+    homework.finishItem();
+    markDone(played.lesson.id);
+  }
+  $effect(() => {
+    void [step, phase];
+    untrack(note);
+  });
+
+  const onBack = () => (step === 0 && question ? homework.go(-1) : alone.back());
+  const onNext = () => (view.record ? homework.go(1) : alone.next());
+</script>
+
+{#snippet live()}<LivePicture header={null} picture={alone.picture} look={view.look} />{/snippet}
+
+<LessonSlide {view} {actions} room={null} {live}>
+  {#snippet foot()}
+    <button class="quiet" type="button" onclick={() => homework.change({ isOpen: false })}>
+      Overview
+    </button>
+    <StepButtons {view} after={next} {onBack} {onNext} />
+  {/snippet}
+</LessonSlide>

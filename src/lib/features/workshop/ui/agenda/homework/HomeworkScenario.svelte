@@ -1,0 +1,51 @@
+<script lang="ts">
+  import Explained from '#ui/base/kit/glossary/Explained.svelte';
+  import type { ScenarioPlayer } from '#features/workshop/ui/lessons/scenario/scenario-player.svelte.ts';
+  import ScenarioBoard from '#features/workshop/ui/lessons/scenario/ScenarioBoard.svelte';
+  import type { Homework } from './homework.svelte.ts';
+  import HomeworkSlide from './HomeworkSlide.svelte';
+
+  /** A scenario as homework, from stop to stop. One with tasks needs all controls, and so a tab of its own. */
+  interface Props {
+    readonly homework: Homework;
+    readonly player: ScenarioPlayer;
+    readonly href: string;
+    readonly next: string;
+  }
+  const { homework, player, href, next }: Props = $props();
+  const { title, tasks } = $derived(player.world.scenario);
+  const last = $derived(tasks ? 0 : player.stops.length - 1);
+  const step = $derived(Math.min(homework.standing.step, last));
+
+  function onNext() {
+    if (step < last) return homework.change({ step: step + 1 });
+    homework.finishItem();
+    homework.go(1);
+  }
+</script>
+
+<HomeworkSlide
+  {homework}
+  {title}
+  remark="step {step + 1} of {last + 1}"
+  next={step < last ? 'Next step' : next}
+  onBack={() => (step > 0 ? homework.change({ step: step - 1 }) : homework.go(-1))}
+  {onNext}
+>
+  <ScenarioBoard {player} stop={step} large={false} />
+  {#snippet caption()}
+    <p role="status">
+      {#if tasks}You play this scenario by hand. Open it, do its tasks, and come back.
+      {:else}<Explained text={player.stops[step]?.text ?? ''} />{/if}
+    </p>
+    <a class="small" {href} target="_blank">Open it with all controls, in a new tab</a>
+  {/snippet}
+</HomeworkSlide>
+
+<style>
+  p {
+    min-height: 3.9em;
+    font-weight: var(--semibold);
+    line-height: 1.3;
+  }
+</style>

@@ -1,0 +1,55 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import Slide from '#ui/cluster/stage/Slide.svelte';
+  import type { Homework } from './homework.svelte.ts';
+
+  /** The frame of an item of homework that is no lesson. */
+  interface Props {
+    readonly homework: Homework;
+    readonly title: string;
+    /** Who has written it, or what it is. */
+    readonly remark: string;
+    /** The label of the button that goes on. */
+    readonly next: string;
+    readonly onBack: () => void;
+    readonly onNext: () => void;
+    readonly children: Snippet;
+    readonly caption: Snippet;
+  }
+  const { homework, title, remark, next, onBack, onNext, children, caption }: Props = $props();
+  const { index, step } = $derived(homework.standing);
+</script>
+
+<Slide isWall={false} {children} {caption}>
+  {#snippet head()}
+    <div>
+      <h1 dir="auto">{title}</h1>
+      <p class="small soft">{`Item ${index + 1} of ${homework.agenda.items.length} · ${remark}`}</p>
+    </div>
+  {/snippet}
+  {#snippet foot()}
+    <button class="quiet" type="button" onclick={() => homework.change({ isOpen: false })}>
+      Overview
+    </button>
+    <button class="back" type="button" disabled={index === 0 && step === 0} onclick={onBack}>
+      Back
+    </button>
+    <button
+      class:primary={next !== 'Skip'}
+      type="button"
+      onclick={({ detail }) => detail < 2 && onNext()}
+    >
+      {next}
+    </button>
+  {/snippet}
+</Slide>
+
+<style>
+  div {
+    min-width: 0;
+  }
+
+  .back {
+    margin-inline: auto var(--s2);
+  }
+</style>

@@ -1,0 +1,107 @@
+<script lang="ts">
+  import type { AgendaItem, OwnQuestion } from '#features/workshop/lessons/agenda.ts';
+  import { agendaTitle } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
+  import type { Homework } from './homework.svelte.ts';
+  import HomeworkSlide from './HomeworkSlide.svelte';
+
+  /** An own question or sentence as homework. */
+  interface Props {
+    readonly homework: Homework;
+    readonly item: Extract<AgendaItem, { text: string }>;
+    readonly next: string;
+  }
+  const { homework, item, next }: Props = $props();
+  const given = $derived(homework.answerAt(0));
+  const isOpen = $derived(item.type === 'question' && !given);
+
+  function answer({ text, answers, right, why }: OwnQuestion, chosen: number) {
+    const outcome = { right: answers[right ?? -1] ?? null, isRight: chosen === right, why };
+    homework.keep({
+      step: 0,
+      question: text,
+      answer: chosen,
+      chosen: answers[chosen] ?? '',
+      outcome,
+    });
+  }
+
+  function onNext() {
+    if (!isOpen) homework.finishItem();
+    homework.go(1);
+  }
+</script>
+
+<HomeworkSlide
+  {homework}
+  title={agendaTitle(homework.agenda)}
+  remark="written by the author of this link"
+  next={isOpen ? 'Skip' : next}
+  onBack={() => homework.go(-1)}
+  {onNext}
+>
+  <h2 dir="auto">{item.text}</h2>
+  {#snippet caption()}
+    {#if item.type === 'question'}
+      <div class="stack">
+        <div class="stack" role="group" aria-label="Answers">
+          {#each item.answers as text, i (i)}
+            <button
+              type="button"
+              class:chosen={given?.answer === i}
+              aria-disabled={!isOpen}
+              onclick={() => answer(item, i)}
+            >
+              <span dir="auto">{text}</span>
+              {#if given && i === item.right}<small class="tone-ok">✓ right</small>{/if}
+              {#if given?.answer === i}<small>your answer</small>{/if}
+            </button>
+          {/each}
+        </div>
+        <div role="status">
+          {#if !given}
+            <p class="small soft">Your first answer counts.</p>
+          {:else}
+            <strong>
+              {#if item.right === null}This question has no right answer.
+              {:else if given.outcome?.isRight}That is right.{:else}Another answer is right.{/if}
+            </strong>
+            <p dir="auto">{item.why}</p>
+          {/if}
+        </div>
+      </div>
+    {/if}
+  {/snippet}
+</HomeworkSlide>
+
+<style>
+  h2,
+  .stack {
+    width: min(100%, 46rem);
+    margin: auto;
+    overflow-wrap: anywhere;
+  }
+
+  h2 {
+    padding: var(--s4);
+    font-size: 1.4em;
+    white-space: pre-line;
+  }
+
+  button,
+  button[aria-disabled='true'] {
+    color: var(--ink);
+    text-align: start;
+  }
+
+  .chosen[aria-disabled='true'] {
+    border: 2px solid var(--ink);
+  }
+
+  span {
+    flex: 1;
+  }
+
+  small {
+    flex: none;
+  }
+</style>

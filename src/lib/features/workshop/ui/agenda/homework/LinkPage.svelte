@@ -1,0 +1,52 @@
+<script lang="ts">
+  import { agendaInLink } from '#features/workshop/ui/lessons/agendas/agenda-link.ts';
+  import Failed from '#ui/base/site/Failed.svelte';
+  import Page from '#ui/base/site/Page.svelte';
+  import Title from '#ui/base/site/Title.svelte';
+  import Handout from '../handout/Handout.svelte';
+  import { Homework } from './homework.svelte.ts';
+  import HomeworkSummary from './HomeworkSummary.svelte';
+  import LinkedAgenda from './LinkedAgenda.svelte';
+
+  /** The page of an agenda's link. `code`: all that follows `#/agenda/`. */
+  const { code }: { code: string } = $props();
+  let isHandout = $state(false);
+
+  /** A sentence if the link cannot be read. */
+  function read(): Homework | string {
+    try {
+      return new Homework(agendaInLink(`#/agenda/${code}`));
+    } catch (error) {
+      return (error as Error).message;
+    }
+  }
+  const homework = $derived(read());
+</script>
+
+{#if typeof homework === 'string'}
+  <Page title="This agenda cannot be opened" section="learn">
+    <div class="stack">
+      <p role="alert">{homework}</p>
+      <p class="soft">Nothing in this browser has changed.</p>
+      <p><a class="button" href="#/agendas">Open a file instead</a></p>
+    </div>
+  </Page>
+{:else if isHandout}
+  <Handout agenda={homework.agenda} isForStudents onClose={() => (isHandout = false)} />
+{:else if !homework.standing.isOpen}
+  <LinkedAgenda {homework} onHandout={() => (isHandout = true)} />
+{:else}
+  {@const item = homework.agenda.items[homework.standing.index]}
+  <Title title="Homework" />
+  {#if item}
+    {#await import('./HomeworkItem.svelte')}
+      <p class="entering" role="status">Loading…</p>
+    {:then { default: HomeworkItem }}
+      {#key item}<HomeworkItem {homework} {item} />{/key}
+    {:catch}
+      <Failed />
+    {/await}
+  {:else}
+    <HomeworkSummary {homework} />
+  {/if}
+{/if}

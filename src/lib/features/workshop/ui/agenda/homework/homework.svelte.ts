@@ -1,0 +1,106 @@
+/** How far one person is with an agenda, and what they have answered. This browser keeps it. */
+import * as v from 'valibot';
+import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
+import { withoutNotes, type Agenda } from '#features/workshop/lessons/agenda.ts';
+import { browserNotes } from '#runtime/tab/storage/site-data.ts';
+
+const number = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+
+const answerSchema = v.object({
+  /** The item and its step, both from 0. */
+  index: number,
+  step: number,
+  question: v.string(),
+  /** The place and the text of the chosen answer. */
+  answer: number,
+  chosen: v.string(),
+  /** `null` until the person has seen the result. `right` is `null` if no answer was right. */
+  outcome: v.nullable(
+    v.object({ right: v.nullable(v.string()), isRight: v.boolean(), why: v.string() }),
+  ),
+});
+export type HomeworkAnswer = v.InferOutput<typeof answerSchema>;
+
+const standingSchema = v.object({
+  /** Whether the person is in it, and not at its overview. */
+  isOpen: v.boolean(),
+  /** After the last item comes the summary. */
+  index: number,
+  step: number,
+  answers: v.array(answerSchema),
+  /** The items that the person has played to their end. */
+  done: v.array(number),
+  name: v.string(),
+});
+type HomeworkStanding = v.InferOutput<typeof standingSchema>;
+
+const notBegun: HomeworkStanding = {
+  isOpen: false,
+  index: 0,
+  step: 0,
+  answers: [],
+  done: [],
+  name: '',
+};
+
+export class Homework {
+  readonly agenda: Agenda;
+  standing = $state.raw(notBegun);
+  readonly #note: string;
+
+  constructor(agenda: Agenda) {
+    this.agenda = agenda;
+    this.#note = `synod-homework/${sha256Hex(JSON.stringify(withoutNotes(agenda))).slice(0, 16)}`;
+    const kept = v.safeParse(
+      v.pipe(v.string(), v.parseJson(), standingSchema),
+      browserNotes.get(this.#note),
+    );
+    if (kept.success) this.standing = kept.output;
+  }
+
+  get isBegun(): boolean {
+    const { index, step, answers } = this.standing;
+    return index > 0 || step > 0 || answers.length > 0;
+  }
+
+  /** After *Forget me*, which has deleted the note. */
+  forget(): void {
+    this.standing = notBegun;
+  }
+
+  change(part: Partial<HomeworkStanding>): void {
+    this.standing = { ...this.standing, ...part };
+    browserNotes.set(this.#note, JSON.stringify(this.standing));
+  }
+
+  /** Forgets all answers. */
+  restart(): void {
+    this.change({ ...notBegun, isOpen: true });
+  }
+
+  /** To the start of the next or the previous item. */
+  go(by: 1 | -1): void {
+    this.change({ index: Math.max(0, this.standing.index + by), step: 0 });
+  }
+
+  /** The person has played the open item to its end. */
+  finishItem(): void {
+    const { done, index } = this.standing;
+    if (!done.includes(index)) this.change({ done: [...done, index] });
+  }
+
+  /** To the question at `step` of the open item. */
+  answerAt(step: number): HomeworkAnswer | undefined {
+    return this.standing.answers.find(
+      (one) => one.index === this.standing.index && one.step === step,
+    );
+  }
+
+  /** Once the person has seen the result of a question, their answer stays. */
+  keep(answer: Omit<HomeworkAnswer, 'index'>): void {
+    const before = this.answerAt(answer.step);
+    if (before?.outcome) return;
+    const { answers, index } = this.standing;
+    this.change({ answers: [...answers.filter((one) => one !== before), { ...answer, index }] });
+  }
+}

@@ -1,0 +1,32 @@
+<script lang="ts">
+  import type { HallGuestState } from '#runtime/hall/guest.ts';
+  import { peopleWords } from './words.ts';
+
+  /** Before the start: that this guest is in, and how many are here. */
+  const { now }: { readonly now: HallGuestState } = $props();
+</script>
+
+<div>
+  {#if now.name === ''}
+    <h2>Entering the hall…</h2>
+  {:else}
+    <h2><bdi translate="no">{now.name}</bdi>, you are in.</h2>
+    <p class="number">{peopleWords(now.people)}</p>
+    <p class="soft">Keep this page open. The questions appear here.</p>
+  {/if}
+</div>
+
+<style>
+  div {
+    display: grid;
+    gap: 0.6em;
+    place-content: center;
+    padding: 0.6em var(--edge);
+    text-align: center;
+  }
+
+  h2 {
+    font-size: 1.65em;
+    overflow-wrap: anywhere;
+  }
+</style>

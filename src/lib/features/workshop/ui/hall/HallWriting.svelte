@@ -1,0 +1,107 @@
+<script lang="ts">
+  import type { HallGuestState } from '#runtime/hall/guest.ts';
+  import { hallLimits, type HallPut } from '#runtime/hall/messages.ts';
+  import { writeLimits } from '#runtime/hall/writes.ts';
+  import { closedWords, writeWords } from './words.ts';
+
+  /** A guest's writes to the cluster: the form, the quota, and the real answers. */
+  interface Props {
+    readonly now: HallGuestState;
+    /** Returns whether the put was sent. */
+    readonly onWrite: (put: HallPut) => boolean;
+  }
+  const { now, onWrite }: Props = $props();
+  const { writing, writeAt, writes, isHostHeard, cluster } = $derived(now);
+  const id = $props.id();
+
+  let key = $state('');
+  let value = $state('');
+  let problem = $state('');
+
+  let seconds = $state(0);
+  $effect(() => {
+    const count = () => (seconds = Math.max(0, Math.ceil((writeAt - performance.now()) / 1_000)));
+    count();
+    const timer = setInterval(count, 250);
+    return () => clearInterval(timer);
+  });
+
+  function send(event: SubmitEvent) {
+    event.preventDefault();
+    const put = { key: key.trim().toWellFormed(), value: value.trim().toWellFormed() };
+    if (put.key === '') problem = 'Type a key, such as “lunch”.';
+    else if (onWrite(put)) problem = '';
+    else if (isHostHeard) problem = 'Not sent. Your last write still waits for its answer.';
+    else problem = 'Not sent. The lecturer’s tab is not connected.';
+  }
+</script>
+
+<div class="stack">
+  <form onsubmit={send}>
+    <label for="{id}-key">Key</label>
+    <label for="{id}-value">Value</label>
+    <input
+      id="{id}-key"
+      placeholder="lunch"
+      maxlength={hallLimits.keyCharactersMax}
+      autocomplete="off"
+      autocapitalize="none"
+      translate="no"
+      bind:value={key}
+    />
+    <input
+      id="{id}-value"
+      placeholder="soup"
+      maxlength={hallLimits.valueCharactersMax}
+      autocomplete="off"
+      autocapitalize="none"
+      translate="no"
+      bind:value
+    />
+    <button class="primary" aria-describedby="{id}-quota" disabled={writing !== 'open'}>
+      Write
+    </button>
+  </form>
+  <p id="{id}-quota" class="small soft number">
+    {#if writing !== 'open'}{closedWords[writing]}
+    {:else if seconds > 0}You can write again in {seconds} s.
+    {:else}You can write once in {writeLimits.pauseMsMin / 1_000} s, and less often when many write.{/if}
+  </p>
+  <div role="status">
+    {#if problem}<p class="small tone-fail">{problem}</p>{/if}
+    <ol aria-label="Your writes">
+      {#each writes.slice(0, 2) as write (write.id)}
+        <li class="small">
+          <span class="mono" translate="no"><bdi>{write.key}</bdi> = <bdi>{write.value}</bdi></span>
+          <span class:tone-fail={write.lossId !== undefined}>{writeWords(write, cluster)}</span>
+        </li>
+      {/each}
+    </ol>
+  </div>
+</div>
+
+<style>
+  .stack {
+    width: min(100%, 32em);
+    margin-inline: auto;
+    font-size: var(--t-m);
+  }
+
+  form {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) minmax(0, 1fr) auto;
+    gap: var(--s1) var(--s2);
+  }
+
+  label + input {
+    grid-column: 1;
+  }
+
+  li {
+    overflow-wrap: anywhere;
+  }
+
+  li .mono {
+    font-weight: var(--semibold);
+  }
+</style>

@@ -1,0 +1,185 @@
+<script lang="ts">
+  import type { Lesson } from '#features/workshop/lessons/lesson.ts';
+  import ClusterSketch from '#ui/base/kit/ClusterSketch.svelte';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import { pathStops } from './contents.ts';
+  import type { Progress } from './progress.ts';
+  import { lessonAddress, standingOf } from './standing.ts';
+  import Tick from './Tick.svelte';
+
+  /** The first lessons, as a line of stops. `next` is the lesson to continue with, if it is one of them. */
+  const { progress, next }: { progress: Progress; next: Lesson | null } = $props();
+  const isFirstVisit = $derived(progress.bookmark === null && progress.done.length === 0);
+</script>
+
+<section class="surface" aria-labelledby="short-path">
+  <div class="head row wrap">
+    <h2 id="short-path">The short path</h2>
+    <p class="soft">The main ideas in five lessons and half an hour.</p>
+    <a class="button quiet compact" href="#/rooms#workshops">
+      <Icon name="groups" size={18} />Teach it in a room
+    </a>
+  </div>
+  <ol>
+    {#each pathStops as { lesson, happens, sketch } (lesson.id)}
+      {@const standing = standingOf(lesson, progress)}
+      <li class:done={standing === 'done'}>
+        <a href={lessonAddress(lesson)} aria-current={lesson === next ? 'step' : undefined}>
+          <span class="sketch"><ClusterSketch {sketch} size={100} /></span>
+          <span class="stop"><Tick {standing} /></span>
+          <span class="words">
+            <strong>{lesson.title}</strong>
+            <span class="small soft">{happens}</span>
+          </span>
+          {#if lesson === next}
+            <span class="end button primary compact">
+              <span>{isFirstVisit ? 'Start here' : 'Continue'}</span><Icon name="right" size={16} />
+            </span>
+          {:else if standing === 'done'}
+            <strong class="end small tone-ok">Done</strong>
+          {:else}
+            <span class="end small soft">{lesson.minutes} min</span>
+          {/if}
+        </a>
+      </li>
+    {/each}
+  </ol>
+</section>
+
+<style>
+  section {
+    padding: var(--s3) var(--s4) var(--s4);
+  }
+
+  .head {
+    gap: 0 var(--s4);
+    margin-bottom: var(--s2);
+  }
+
+  .head p {
+    flex: 1 1 16rem;
+  }
+
+  h2 {
+    font-size: 1.25rem;
+  }
+
+  ol {
+    display: grid;
+    grid-auto-columns: minmax(0, 1fr);
+    grid-auto-flow: column;
+  }
+
+  li a {
+    display: grid;
+    grid-template-rows: auto auto 1fr var(--touch);
+    gap: var(--s2);
+    place-items: start center;
+    height: 100%;
+    padding-block: var(--s2) var(--s3);
+    border-radius: var(--radius);
+    text-align: center;
+    text-decoration: none;
+  }
+
+  li a:hover,
+  [aria-current] {
+    background: var(--raised);
+    box-shadow: inset 0 0 0 1px var(--line-strong);
+  }
+
+  .sketch,
+  .words {
+    display: grid;
+  }
+
+  .words {
+    padding-inline: var(--s2);
+  }
+
+  strong {
+    font-weight: var(--semibold);
+  }
+
+  .end {
+    align-self: center;
+  }
+
+  /* Each stop draws its part of the line, on both sides of its tick. */
+  .stop {
+    display: flex;
+    align-items: center;
+    width: 100%;
+  }
+
+  .stop::before,
+  .stop::after {
+    flex: 1;
+    border-top: 2px solid var(--line);
+    content: '';
+  }
+
+  .done .stop::after,
+  .done + li .stop::before {
+    border-color: var(--ok);
+  }
+
+  li:first-child .stop::before,
+  li:last-child .stop::after {
+    visibility: hidden;
+  }
+
+  @media (--narrow) {
+    section {
+      display: grid;
+      padding: var(--s3) var(--s2) var(--s2);
+    }
+
+    .head {
+      display: contents;
+    }
+
+    h2,
+    .head p {
+      padding-inline: var(--s2);
+    }
+
+    .head a {
+      order: 1;
+    }
+
+    ol {
+      grid-auto-flow: row;
+      margin-top: var(--s2);
+    }
+
+    li a {
+      grid-template: 'stop words end' auto / 20px minmax(0, 1fr) auto;
+      gap: var(--s1);
+      place-items: center start;
+      padding: 0 var(--s2);
+      text-align: left;
+    }
+
+    .sketch {
+      display: none;
+    }
+
+    .stop {
+      grid-area: stop;
+      flex-direction: column;
+      height: 100%;
+    }
+
+    .stop::before,
+    .stop::after {
+      border-top: 0;
+      border-left: 2px solid var(--line);
+    }
+
+    .words {
+      padding-block: var(--s2);
+      padding-right: 0;
+    }
+  }
+</style>

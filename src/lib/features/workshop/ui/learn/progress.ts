@@ -1,0 +1,53 @@
+/**
+ * Which lessons the person at this browser has finished, and where they stopped. The first page reads it, so this file
+ * knows no lesson. Every call reads the browser's notes again: another tab may have changed them.
+ */
+import * as v from 'valibot';
+import { browserNotes } from '#runtime/tab/storage/site-data.ts';
+
+const note = 'synod-progress';
+
+const idSchema = v.pipe(v.string(), v.regex(/^[a-z\d-]{1,64}$/));
+
+const bookmarkSchema = v.object({
+  id: idSchema,
+  title: v.pipe(v.string(), v.nonEmpty(), v.maxLength(80)),
+  /** From 0; `null` if the lesson is only the next one, and has not been opened. */
+  step: v.nullable(v.pipe(v.number(), v.safeInteger(), v.minValue(0))),
+});
+export type Bookmark = v.InferOutput<typeof bookmarkSchema>;
+
+/** A damaged part is dropped, and the other parts stay. */
+const progressSchema = v.pipe(
+  v.string(),
+  v.parseJson(),
+  v.object({
+    /** The ids of the finished lessons. */
+    done: v.pipe(
+      v.fallback(v.array(v.unknown()), []),
+      v.transform((ids) => ids.filter((id) => v.is(idSchema, id))),
+    ),
+    /** Where to continue; `null` before the first lesson, and when all are done. */
+    bookmark: v.fallback(v.nullable(bookmarkSchema), null),
+  }),
+);
+export type Progress = v.InferOutput<typeof progressSchema>;
+
+/** Never throws. If the browser refuses storage, progress lasts as long as the page. */
+export function readProgress(): Progress {
+  const kept = v.safeParse(progressSchema, browserNotes.get(note));
+  return kept.success ? kept.output : { done: [], bookmark: null };
+}
+
+function write(progress: Progress): void {
+  browserNotes.set(note, JSON.stringify(progress));
+}
+
+export function setBookmark(bookmark: Bookmark | null): void {
+  write({ ...readProgress(), bookmark });
+}
+
+export function markDone(id: string): void {
+  const progress = readProgress();
+  write({ ...progress, done: [...new Set([...progress.done, id])] });
+}

@@ -1,0 +1,104 @@
+/** What the items of an agenda mean: their titles and minutes, and how a room plays them. */
+import {
+  faultOf,
+  type Agenda,
+  type AgendaItem,
+  type PlayedItem,
+} from '#features/workshop/lessons/agenda.ts';
+import { lessonNamed } from '#features/workshop/lessons/content/index.ts';
+import type { Lesson } from '#features/workshop/lessons/lesson.ts';
+import type { LessonRun } from '#features/workshop/lessons/messages.ts';
+import { isForRooms } from '#features/workshop/lessons/run.ts';
+
+const usualMinutes = { lesson: 0, scenario: 4, question: 2, sentence: 1 } as const;
+
+export const lessonIn = (item: AgendaItem): Lesson | undefined =>
+  item.type === 'lesson' ? lessonNamed(item.id) : undefined;
+
+export const agendaTitle = ({ title }: Agenda): string => title.trim() || 'Agenda without a title';
+
+export function titleOf(item: AgendaItem): string {
+  if (item.type === 'lesson') return lessonIn(item)?.title ?? item.id;
+  return item.type === 'scenario' ? item.title : item.text.trim() || `New ${item.type}`;
+}
+
+/** For a wall, where an own question must not be read before its time. */
+export const publicTitleOf = (item: AgendaItem): string =>
+  'text' in item ? `Your ${item.type}` : titleOf(item);
+
+export const minutesOf = (item: AgendaItem): number =>
+  item.minutes ?? lessonIn(item)?.minutes ?? usualMinutes[item.type];
+
+export const totalMinutes = ({ items }: Agenda): number =>
+  items.reduce((sum, item) => sum + minutesOf(item), 0);
+
+/**
+ * A sentence if this version does not have the lesson or the scenario of `item`; else empty.
+ *
+ * @throws if the code of the scenario does not load
+ */
+export async function unknownIn(item: AgendaItem): Promise<string> {
+  if (item.type === 'lesson')
+    return lessonIn(item) ? '' : `This version of Synod has no lesson “${item.id}”.`;
+  if (item.type !== 'scenario') return '';
+  const { isScenario } = await import('../scenario/scenario-stops.ts');
+  return (await isScenario(item.protocol, item.name))
+    ? ''
+    : `This version of Synod has no scenario “${item.name}”.`;
+}
+
+/** Why the agenda is not finished, as a sentence; empty if it is. */
+export function agendaProblem({ items }: Agenda): string {
+  const problems = items.map(faultOf);
+  const index = problems.findIndex(Boolean);
+  if (items.length === 0) return 'The agenda has no items yet.';
+  return index < 0 ? '' : `Item ${index + 1}: ${problems[index]}`;
+}
+
+/** What to start: an item of an agenda, from 0, or the id of a single lesson. */
+export type LessonChoice =
+  | { readonly agenda: Agenda; readonly index: number }
+  | { readonly lesson: string };
+
+/**
+ * What a room plays for `choice`, and its place if it has one.
+ *
+ * @throws a sentence if the item is unfinished
+ */
+export async function chosen(
+  choice: LessonChoice,
+): Promise<{ readonly played: Lesson | PlayedItem; readonly within: Pick<LessonRun, 'place'> }> {
+  if ('lesson' in choice)
+    return { played: await playable({ type: 'lesson', id: choice.lesson }, ''), within: {} };
+  const { agenda, index } = choice;
+  const item = agenda.items[index];
+  if (!item) throw new Error(`The agenda has no item ${index + 1}.`);
+  const place = { index, count: agenda.items.length };
+  return { played: await playable(item, agenda.title), within: { place } };
+}
+
+/** @param title that of its agenda */
+async function playable(item: AgendaItem, title: string): Promise<Lesson | PlayedItem> {
+  if (faultOf(item) !== '') throw new Error(faultOf(item));
+  const unknown = await unknownIn(item);
+  // One such item must not stop the hour.
+  if (unknown !== '') return { type: 'sentence', title: 'A missing item', text: unknown };
+  switch (item.type) {
+    case 'lesson': {
+      const lesson = lessonIn(item) as Lesson;
+      const route = `lessons/${lesson.id}`;
+      return isForRooms(lesson) ? lesson : { type: 'alone', title: lesson.title, route };
+    }
+    case 'scenario':
+      return (await import('../scenario/scenario-stops.ts')).playedScenario(
+        item.protocol,
+        item.name,
+      );
+    case 'question': {
+      const { type, text, answers, right, why } = item;
+      return { type, title: title.trim() || 'A question', text, answers, right, why };
+    }
+    case 'sentence':
+      return { type: 'sentence', title: title.trim() || 'From the lecturer', text: item.text };
+  }
+}

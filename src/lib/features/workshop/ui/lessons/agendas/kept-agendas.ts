@@ -1,0 +1,65 @@
+/** The agendas of this browser. Each is a note of its own, so that two tabs can edit two of them. */
+import * as v from 'valibot';
+import { agendaSchema, type Agenda } from '#features/workshop/lessons/agenda.ts';
+import { browserNotes, tabNotes } from '#runtime/tab/storage/site-data.ts';
+
+const prefix = 'synod-agenda/';
+const readyNote = 'synod-agenda-ready';
+
+export interface OpenedAgenda {
+  readonly agenda: Agenda;
+  /** Whether it came from a link or a file, so that somebody else may have written its texts. */
+  readonly isForeign: boolean;
+}
+
+export interface KeptAgenda extends OpenedAgenda {
+  readonly id: string;
+  /** In ms since 1970. */
+  readonly changedAt: number;
+}
+
+const noteSchema = v.pipe(
+  v.string(),
+  v.parseJson(),
+  v.object({ agenda: agendaSchema, isForeign: v.boolean(), changedAt: v.optional(v.number(), 0) }),
+);
+
+/** `null` if there is none with this id. */
+export function keptAgenda(id: string): KeptAgenda | null {
+  const parsed = v.safeParse(noteSchema, browserNotes.get(prefix + id));
+  return parsed.success ? { ...parsed.output, id } : null;
+}
+
+/** The last changed comes first. */
+export function keptAgendas(): readonly KeptAgenda[] {
+  const keys = new Set(browserNotes.keys().filter((key) => key.startsWith(prefix)));
+  return [...keys]
+    .flatMap((key) => keptAgenda(key.slice(prefix.length)) ?? [])
+    .sort((a, b) => b.changedAt - a.changedAt);
+}
+
+/** Returns whether the browser has stored it. If not, it lasts as long as the page. */
+export const keepAgenda = (id: string, { agenda, isForeign }: OpenedAgenda): boolean =>
+  browserNotes.set(prefix + id, JSON.stringify({ agenda, isForeign, changedAt: Date.now() }));
+
+/** Keeps it as a new one, and returns the address of its editor. */
+export function addAgenda(opened: OpenedAgenda): string {
+  const id = Date.now().toString(36) + Math.random().toString(36).slice(2, 6);
+  keepAgenda(id, opened);
+  return editorAddress(id);
+}
+
+export const dropAgenda = (id: string): void => browserNotes.drop(prefix + id);
+
+export const editorAddress = (id: string): string => `#/agendas/${id}`;
+
+/** The agenda that this tab takes into its next room; `null` if there is none. */
+export function readyAgenda(): OpenedAgenda | null {
+  const parsed = v.safeParse(noteSchema, tabNotes.get(readyNote));
+  return parsed.success ? parsed.output : null;
+}
+
+export function setReadyAgenda(opened: OpenedAgenda | null): void {
+  if (opened) tabNotes.set(readyNote, JSON.stringify(opened));
+  else tabNotes.drop(readyNote);
+}

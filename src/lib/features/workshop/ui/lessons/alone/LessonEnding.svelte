@@ -1,0 +1,50 @@
+<script lang="ts">
+  import { isOnShortPath, shortPath } from '#features/workshop/ui/learn/course.ts';
+  import { chapters } from '#features/workshop/lessons/chapters.ts';
+  import { lessons } from '#features/workshop/lessons/content/index.ts';
+  import type { Lesson } from '#features/workshop/lessons/lesson.ts';
+  import Tick from '#features/workshop/ui/learn/Tick.svelte';
+
+  /** Below the verdict of a lesson alone: how far the person is, which lesson comes next, and where to see more. */
+  interface Props {
+    readonly lesson: Lesson;
+    /** The ids of the finished lessons, with this one. */
+    readonly done: readonly string[];
+    readonly next: Lesson | null;
+  }
+  const { lesson, done, next }: Props = $props();
+
+  const countOf = (some: readonly Lesson[]): string =>
+    `${some.filter(({ id }) => done.includes(id)).length} of ${some.length} lessons`;
+  const count = $derived(
+    isOnShortPath(lesson) ? `${countOf(shortPath)} of the short path` : countOf(lessons),
+  );
+</script>
+
+<div class="surface row loose wrap">
+  <Tick standing="done" />
+  <p>
+    <strong>{`You have finished ${count}.`}</strong>
+    {#if next}
+      <span class="soft">
+        {`The next one is “${next.title}”, from the chapter ${chapters[next.chapter]}.`}
+      </span>
+    {/if}
+  </p>
+  {#if lesson.more}<a class="button" href={lesson.more.href}>{lesson.more.title}</a>{/if}
+</div>
+
+<style>
+  div {
+    padding: var(--s2) var(--s3);
+    font-size: max(var(--t-s), 0.8em);
+  }
+
+  p {
+    flex: 1 1 12em;
+  }
+
+  strong {
+    font-weight: var(--semibold);
+  }
+</style>

@@ -1,0 +1,55 @@
+<script lang="ts">
+  import { count } from '#ui/base/kit/words/amounts.ts';
+  import {
+    agendaProblem,
+    agendaTitle,
+    minutesOf,
+    publicTitleOf,
+    totalMinutes,
+  } from '../agendas/agenda-items.ts';
+  import ForeignNote from '../agendas/ForeignNote.svelte';
+  import type { OpenedAgenda } from '../agendas/kept-agendas.ts';
+
+  /** One agenda in a room, to start at any of its items. It may stand on a wall, so it shows no question and no note. */
+  interface Props {
+    readonly opened: OpenedAgenda;
+    /** The item that runs, from 0; -1 if none does. */
+    readonly running: number;
+    readonly onStart: (index: number) => void;
+    readonly onBack: () => void;
+  }
+  const { opened, running, onStart, onBack }: Props = $props();
+  const { agenda } = $derived(opened);
+  const problem = $derived(agendaProblem(agenda));
+</script>
+
+<h3 dir="auto">{agendaTitle(agenda)}</h3>
+{#if opened.isForeign}<ForeignNote />{/if}
+{#if problem !== ''}<p class="tone-fail" role="alert">{problem}</p>{/if}
+<div class="row wrap">
+  <button class="primary" type="button" disabled={problem !== ''} onclick={() => onStart(0)}>
+    Start the agenda
+  </button>
+  <button class="quiet" type="button" onclick={onBack}>All agendas and lessons</button>
+  <span class="soft">{`${count(agenda.items.length, 'item')}, ${totalMinutes(agenda)} min`}</span>
+</div>
+<ol aria-label="Items">
+  {#each agenda.items as item, index (index)}
+    <li class="listed" aria-current={index === running ? 'step' : undefined}>
+      <div>
+        <bdi>{index + 1}. {publicTitleOf(item)}</bdi>
+        <span class="small soft">
+          {minutesOf(item)} min{index === running ? ' · runs now' : ''}
+        </span>
+      </div>
+      <button
+        type="button"
+        aria-label="Start here: item {index + 1}"
+        disabled={problem !== ''}
+        onclick={() => onStart(index)}
+      >
+        Start here
+      </button>
+    </li>
+  {/each}
+</ol>

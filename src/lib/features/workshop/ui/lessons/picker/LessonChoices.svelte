@@ -1,0 +1,161 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import type { MemberId } from '#protocols/shared/contract/ids.ts';
+  import { isSame } from '#protocols/shared/kit/same.ts';
+  import { agendas } from '#features/workshop/lessons/content/index.ts';
+  import type { Lesson } from '#features/workshop/lessons/lesson.ts';
+  import { hasCards } from '#features/workshop/lessons/run.ts';
+  import { count } from '#ui/base/kit/words/amounts.ts';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import type { LobbyMember } from '#ui/cluster/model/members.ts';
+  import {
+    agendaProblem,
+    agendaTitle,
+    totalMinutes,
+    type LessonChoice,
+  } from '../agendas/agenda-items.ts';
+  import AgendaStart from './AgendaStart.svelte';
+  import { keptAgendas, type OpenedAgenda } from '../agendas/kept-agendas.ts';
+  import LessonList from './LessonList.svelte';
+  import OpenAgenda from './OpenAgenda.svelte';
+  import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
+
+  /** The inside of the sheet *Lessons*: agendas, and then single lessons. */
+  interface Props {
+    readonly lessons: RoomLessons;
+    readonly members: readonly LobbyMember[];
+    /** The agenda to show first. */
+    readonly first: OpenedAgenda | null;
+    readonly onClose: () => void;
+  }
+  const { lessons, members, first, onClose }: Props = $props();
+  const id = $props.id();
+  let isStarting = $state(false);
+  let isScored = $state(untrack(() => lessons.workshop?.isScored ?? false));
+  let isByName = $state(untrack(() => lessons.workshop?.isByName ?? false));
+  /** The chosen lesson, while the facilitator decides who gets its card. */
+  let dealing = $state.raw<Lesson | null>(null);
+  let shown = $state.raw(untrack(() => first));
+  let kept = $state.raw(keptAgendas());
+
+  const isChosen = ({ agenda }: OpenedAgenda): boolean => isSame(agenda, lessons.agenda);
+  const isStarted = (opened: OpenedAgenda): boolean => lessons.isOn && isChosen(opened);
+  const offered = $derived.by(() => {
+    const built = [...agendas.values()].map((agenda) => ({ agenda, isForeign: false }));
+    const all: readonly OpenedAgenda[] = lessons.isGroup ? built : [...kept, ...built];
+    const started =
+      lessons.agenda && (all.find(isChosen) ?? { agenda: lessons.agenda, isForeign: false });
+    return started ? [started, ...all.filter((one) => one !== started)] : all;
+  });
+
+  async function start(choice: LessonChoice, holder: MemberId | null = null) {
+    isStarting = true;
+    await lessons.lead.give({ type: 'start', choice, isScored, isByName, holder });
+    onClose();
+  }
+
+  /** One press must not begin the running agenda anew, or put somebody else's texts on all screens. */
+  function choose(opened: OpenedAgenda) {
+    const { agenda, isForeign } = opened;
+    if (isStarted(opened) || isForeign || agendaProblem(agenda) !== '') shown = opened;
+    else void start({ agenda, index: 0 });
+  }
+</script>
+
+<svelte:window onstorage={() => (kept = keptAgendas())} />
+
+{#if isStarting}
+  <p role="status">Starting…</p>
+{:else if dealing}
+  {@const choice = { lesson: dealing.id }}
+  <h3>Who gets the secret card?</h3>
+  <button class="primary" type="button" onclick={() => start(choice)}>Draw at random</button>
+  <p class="soft">Choose a person only if nobody else can see this screen.</p>
+  <div class="row wrap">
+    {#each members.filter(({ wantsSeat, bot }) => wantsSeat && bot === '') as member (member.id)}
+      <button type="button" onclick={() => start(choice, member.id)}>{member.name}</button>
+    {/each}
+  </div>
+{:else}
+  <div class="options row wrap">
+    <label class="checkable"><input type="checkbox" bind:checked={isScored} />Keep a score</label>
+    <label class="checkable">
+      <input type="checkbox" bind:checked={isByName} />Save answers by name, and tell everybody
+    </label>
+    {#if lessons.view && (lessons.isConductor || lessons.lead.isRemote)}
+      <button type="button" onclick={() => (lessons.lead.give({ type: 'finish' }), onClose())}>
+        End the lessons
+      </button>
+    {/if}
+  </div>
+  {#if shown}
+    {@const { agenda } = shown}
+    <AgendaStart
+      opened={shown}
+      running={isStarted(shown) ? (lessons.view?.place?.index ?? -1) : -1}
+      onStart={(index) => start({ agenda, index })}
+      onBack={() => (shown = null)}
+    />
+  {:else}
+    <h3>Agendas</h3>
+    <ul class="stack" aria-label="Agendas">
+      {#each offered as opened, i (i)}
+        {@const { agenda } = opened}
+        <li class="with-button">
+          <button class="agenda" type="button" onclick={() => choose(opened)}>
+            <Icon name="play" size={16} />
+            <bdi id="{id}-{i}">{agendaTitle(agenda)}</bdi>
+            <span class="small soft">
+              {`${isStarted(opened) ? 'started · ' : ''}${count(agenda.items.length, 'item')}, ${totalMinutes(agenda)} min`}
+            </span>
+          </button>
+          <button
+            class="quiet"
+            type="button"
+            aria-describedby="{id}-{i}"
+            onclick={() => (shown = opened)}
+          >
+            Items
+          </button>
+        </li>
+      {/each}
+    </ul>
+    {#if !lessons.isGroup}
+      <p>
+        <a href="#/agendas" target="_blank">Make or change an agenda</a>
+        <span class="soft">in a new tab. It then appears here.</span>
+      </p>
+      <details>
+        <summary>Open a link or a file</summary>
+        <OpenAgenda onOpen={(agenda) => (shown = { agenda, isForeign: true })} />
+      </details>
+    {/if}
+    <h3>One lesson</h3>
+    <p class="soft">
+      Each lesson starts a new, empty cluster. Bots fill free seats, and everybody answers the
+      questions.
+    </p>
+    <LessonList
+      onChoose={(lesson) => (hasCards(lesson) ? (dealing = lesson) : start({ lesson: lesson.id }))}
+    />
+  {/if}
+{/if}
+
+<style>
+  .options {
+    gap: 0 var(--s4);
+  }
+
+  .agenda {
+    flex-wrap: wrap;
+    justify-content: start;
+    row-gap: 0;
+    text-align: start;
+    overflow-wrap: anywhere;
+  }
+
+  .agenda span {
+    margin-left: auto;
+    font-weight: var(--regular);
+  }
+</style>

@@ -1,0 +1,54 @@
+<script lang="ts">
+  import { chapters } from '#features/workshop/lessons/chapters.ts';
+  import { lessons } from '#features/workshop/lessons/content/index.ts';
+  import type { Lesson } from '#features/workshop/lessons/lesson.ts';
+  import { isForRooms } from '#features/workshop/lessons/run.ts';
+
+  /** The lessons by chapter, as buttons that start them in a room. */
+  const { onChoose }: { onChoose: (lesson: Lesson) => void } = $props();
+  const offered = lessons.filter(isForRooms);
+</script>
+
+<ol>
+  {#each chapters as name, number (number)}
+    <li>
+      <h3 class="small soft">{number || ''} {name}</h3>
+      {#each offered.filter(({ chapter }) => chapter === number) as lesson (lesson.id)}
+        <button class="quiet" type="button" onclick={() => onChoose(lesson)}>
+          {lesson.title} <span class="small soft">{lesson.minutes} min</span>
+        </button>
+      {/each}
+    </li>
+  {/each}
+</ol>
+
+<style>
+  ol {
+    columns: 15rem;
+  }
+
+  li {
+    padding-bottom: var(--s3);
+    break-inside: avoid;
+  }
+
+  h3,
+  span {
+    font-weight: var(--regular);
+  }
+
+  span {
+    flex: none;
+  }
+
+  button {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    width: 100%;
+    min-height: calc(var(--touch) - 6px);
+    padding: 0;
+    text-align: left;
+    font-weight: var(--semibold);
+  }
+</style>

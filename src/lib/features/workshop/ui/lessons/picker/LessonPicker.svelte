@@ -1,0 +1,53 @@
+<script lang="ts">
+  import type { LobbyMember } from '#ui/cluster/model/members.ts';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import { readyAgenda, type OpenedAgenda } from '../agendas/kept-agendas.ts';
+  import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
+
+  /** The facilitator's button that starts an agenda or a single lesson. */
+  interface Props {
+    readonly lessons: RoomLessons;
+    readonly members: readonly LobbyMember[];
+    readonly quiet?: boolean;
+  }
+  const { lessons, members, quiet = false }: Props = $props();
+  /** `first`: the agenda that the sheet shows first. */
+  let sheet = $state.raw<{ readonly first: OpenedAgenda | null } | null>(null);
+  /** After *Start a room with it*. */
+  const ready = $derived(lessons.isOn || lessons.isGroup ? null : readyAgenda());
+  const close = () => (sheet = null);
+</script>
+
+{#if ready}
+  <button
+    class="primary"
+    type="button"
+    aria-haspopup="dialog"
+    onclick={() => (sheet = { first: ready })}
+  >
+    <Icon name="play" />Your agenda
+  </button>
+{/if}
+<button
+  class:quiet
+  class:primary={!quiet && !ready}
+  type="button"
+  aria-haspopup="dialog"
+  onclick={() => (sheet = { first: null })}
+>
+  {#if !quiet}<Icon name="book" />{/if}Lessons
+</button>
+
+{#if sheet}
+  {@const { first } = sheet}
+  <Sheet title="Lessons" onClose={close} wide>
+    {#await import('./LessonChoices.svelte')}
+      <p role="status">Loading…</p>
+    {:then { default: LessonChoices }}
+      <LessonChoices {lessons} {members} {first} onClose={close} />
+    {:catch}
+      <p role="alert">The lessons did not load. Check your network, and reload this page.</p>
+    {/await}
+  </Sheet>
+{/if}

@@ -1,0 +1,53 @@
+<script lang="ts">
+  import type { Agenda } from '#features/workshop/lessons/agenda.ts';
+  import { agendaInFile, agendaInLink } from '../agendas/agenda-link.ts';
+
+  /** Opens an agenda from a pasted link or from a file. */
+  const { onOpen }: { onOpen: (agenda: Agenda) => void } = $props();
+  const id = $props.id();
+  let link = $state('');
+  let problem = $state('');
+
+  async function open(read: () => Agenda | Promise<Agenda>) {
+    problem = '';
+    try {
+      onOpen(await read());
+    } catch (error) {
+      problem = (error as Error).message;
+    }
+  }
+
+  function onsubmit(event: SubmitEvent) {
+    event.preventDefault();
+    void open(() => agendaInLink(link));
+  }
+
+  async function choose(field: HTMLInputElement) {
+    const [file] = field.files ?? [];
+    if (file) await open(() => agendaInFile(file));
+    field.value = '';
+  }
+</script>
+
+<div class="stack">
+  <form class="with-button" {onsubmit}>
+    <label for="{id}-link">The link of an agenda</label>
+    <input id="{id}-link" bind:value={link} autocomplete="off" translate="no" required />
+    <button>Open</button>
+  </form>
+  <label class="stack tight">
+    The file of an agenda
+    <input
+      type="file"
+      accept=".json,application/json"
+      onchange={({ currentTarget }) => choose(currentTarget)}
+    />
+  </label>
+  {#if problem !== ''}<p class="tone-fail" role="alert">{problem}</p>{/if}
+</div>
+
+<style>
+  [type='file'] {
+    align-content: center;
+  }
+</style>

@@ -1,0 +1,29 @@
+<script lang="ts">
+  import type { RoomSession } from '#runtime/room/session.ts';
+  import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
+
+  /** A facilitator's way to the results, during the lessons and after them. */
+  const { session, lessons }: { session: RoomSession; lessons: RoomLessons } = $props();
+  const { conducting, workshop, lead } = $derived(lessons);
+  // `conducting` is not reactive, but the view changes whenever its records do.
+  const records = $derived((void [workshop, lessons.view], conducting?.records ?? []));
+  let isOpen = $state(false);
+</script>
+
+{#if conducting && (workshop || records.length > 0)}
+  <button class="quiet" type="button" aria-haspopup="dialog" onclick={() => (isOpen = true)}>
+    Results
+  </button>
+  {#if isOpen}
+    {#await import('#features/workshop/ui/results/ResultsSheet.svelte') then { default: ResultsSheet }}
+      <ResultsSheet
+        {session}
+        {records}
+        results={conducting}
+        isByName={workshop?.isByName ?? false}
+        onByName={(isByName) => void lead.give({ type: 'setByName', isByName })}
+        onClose={() => (isOpen = false)}
+      />
+    {/await}
+  {/if}
+{/if}

@@ -1,0 +1,67 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { Workshop } from '#features/workshop/lessons/messages.ts';
+  import { shownVerdict } from '#features/workshop/lessons/public-view.ts';
+  import { Saving } from '#ui/screens/saved-run/saving.svelte.ts';
+  import type { RoomSession } from '#runtime/room/session.ts';
+  import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
+  import Slide from '#ui/cluster/stage/Slide.svelte';
+  import Verdicts from '../slide/Verdicts.svelte';
+
+  /** The end of a workshop: all verdicts, and the file to take home. */
+  interface Props extends Record<'notes' | 'foot', Snippet> {
+    readonly screen: { readonly session: RoomSession; readonly lessons: RoomLessons };
+    readonly workshop: Workshop;
+    readonly isWall: boolean;
+  }
+  const { screen, workshop, isWall, notes, foot }: Props = $props();
+  const { conducting, lead, past } = $derived(screen.lessons);
+  const saving = new Saving('Saved.');
+  const recordings = $derived(
+    screen.session.isFacilitator ? 'the recording' : 'your own recording',
+  );
+
+  function press() {
+    if (saving.isBusy) saving.cancel();
+    else
+      void saving.run(async (progress) => {
+        const { saveWorkshop } = await import('#features/workshop/ui/results/save.ts');
+        return saveWorkshop(screen.session, screen.lessons.pastWithScenes, progress);
+      });
+  }
+</script>
+
+<Slide {isWall} {notes} {foot}>
+  {#snippet head()}<h1>What we have seen</h1>{/snippet}
+  <Verdicts
+    past={past.map(shownVerdict)}
+    {isWall}
+    best={workshop.isScored ? workshop.best : null}
+  />
+  {#snippet caption()}
+    <div class="row wrap">
+      {#if past.length > 0}
+        <p role="status">
+          {saving.text ||
+            `What surprised you? One file has the predictions, the results and ${recordings}.`}
+        </p>
+        <button class="primary" type="button" onclick={press}>
+          {saving.isBusy ? 'Cancel' : 'Save the workshop'}
+        </button>
+      {/if}
+      {#if conducting}<button type="button" onclick={() => lead.give({ type: 'leave' })}>
+          Play freely
+        </button>{/if}
+    </div>
+  {/snippet}
+</Slide>
+
+<style>
+  .row {
+    gap: 0.5em;
+  }
+
+  .row p {
+    flex: 1 1 20em;
+  }
+</style>

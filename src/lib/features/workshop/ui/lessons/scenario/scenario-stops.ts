@@ -1,0 +1,82 @@
+/** A scenario as one row of stops, through which a lecturer goes with *Next*. */
+import type { Scenario, Stop, Version } from '#protocols/shared/checking/scenario.ts';
+import type { Script } from '#protocols/shared/checking/schedule.ts';
+import { pauses } from '#runtime/budget/time.ts';
+import { agendaLimits, type PlayedItem } from '#features/workshop/lessons/agenda.ts';
+import { lessonLimits } from '#features/workshop/lessons/messages.ts';
+import { scenarioNamed, UnknownScenario } from '#ui/screens/alone/scenarios.ts';
+import { Timeline } from '#ui/screens/alone/timeline.ts';
+import { protocolOf } from '#ui/screens/alone/words.ts';
+
+export interface ScenarioStop extends Stop {
+  readonly version: Version;
+}
+
+/** A script without captions, such as that of a classic mistake, stops at the first violation, or at its end. */
+async function endOf(script: Script): Promise<Stop> {
+  const timeline = new Timeline(script, await protocolOf(script).harness());
+  const { story } = timeline;
+  const pause = pauses(new AbortController().signal);
+  const work = timeline.play();
+  while (!story.violation && !work.next().done) await pause();
+  const title = script.bug === null ? 'Without it' : 'With it';
+  return story.violation
+    ? {
+        title,
+        at: story.violation.at,
+        text: `A checker found a violation: ${story.violation.text}`,
+      }
+    : { title, at: script.until, text: 'Up to this moment, no checker has found a violation.' };
+}
+
+const cut = (script: Script, until: number): Script => ({
+  ...script,
+  steps: script.steps.filter(({ at }) => at <= until),
+  until: Math.min(script.until, until),
+});
+
+/** The start, and then the stops of each version. */
+export async function stopsOf(scenario: Scenario): Promise<readonly ScenarioStop[]> {
+  const { script, versions, intro = `${scenario.title}. Nothing has happened yet.` } = scenario;
+  const all: ScenarioStop[] = [
+    { title: 'Start', at: 0, text: intro, version: versions[0] as Version },
+  ];
+  for (const version of versions) {
+    // Without the mistake, the same moment is the one to compare.
+    const until = all[1]?.at ?? Infinity;
+    const stops =
+      version.stops.length > 0
+        ? version.stops
+        : [await endOf(cut({ ...script, bug: version.bug }, until))];
+    const rules = versions.length > 1 ? `${version.title}. ` : '';
+    all.push(...stops.map((stop) => ({ ...stop, text: rules + stop.text, version })));
+  }
+  return all.slice(0, lessonLimits.stepsMax);
+}
+
+/** @throws if the code of the protocol does not load */
+export async function isScenario(protocol: string, name: string): Promise<boolean> {
+  try {
+    await scenarioNamed(protocol, name);
+    return true;
+  } catch (error) {
+    if (error instanceof UnknownScenario) return false;
+    throw error;
+  }
+}
+
+/** @throws UnknownScenario */
+export async function playedScenario(protocol: string, name: string): Promise<PlayedItem> {
+  const { scenario } = await scenarioNamed(protocol, name);
+  const { titleMax, textMax } = agendaLimits;
+  const named = {
+    title: scenario.title.slice(0, titleMax),
+    route: `scenarios/${protocol}/${name}`,
+  };
+  if (scenario.tasks) return { type: 'alone', ...named };
+  const stops = (await stopsOf(scenario)).map(({ title, text }) => ({
+    title,
+    text: text.slice(0, textMax),
+  }));
+  return { type: 'scenario', ...named, stops };
+}

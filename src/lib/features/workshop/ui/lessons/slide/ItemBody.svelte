@@ -1,0 +1,81 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { fit } from '#ui/base/kit/fit.ts';
+  import Predictions from './Predictions.svelte';
+  import Scores from './Scores.svelte';
+  import type { LessonView } from '../view.ts';
+
+  /** In the place of the cluster: an own sentence, the votes on an own question, a scenario, or what only runs alone. */
+  interface Props {
+    readonly view: LessonView;
+    readonly isWall: boolean;
+    /** The picture of a scenario, on the screens that draw it. */
+    readonly scenario?: Snippet<[route: string]> | undefined;
+  }
+  const { view, isWall, scenario }: Props = $props();
+  const { item, poll, best } = $derived(view);
+  const own = $derived(isWall ? null : view.own);
+  const text = $derived(poll?.text ?? view.caption);
+</script>
+
+{#if item?.type === 'scenario' && item.route && scenario}
+  {@render scenario(item.route)}
+{:else}
+  <div class="stack" class:large={isWall} {@attach isWall && fit}>
+    {#if item?.route}
+      {@const href = `#/${item.route}`}
+      {#if item.type === 'scenario'}
+        <h2>Look at the lecturer’s screen</h2>
+        <p>It shows a simulated cluster. No device in this room is a part of it.</p>
+      {:else}
+        <h2>Play this one alone</h2>
+      {/if}
+      {#if isWall}
+        <p class="mono" translate="no">{location.host}{location.pathname}{href}</p>
+      {:else}
+        <p><a class="button" {href} target="_blank">Play it in a new tab</a></p>
+      {/if}
+    {:else}
+      <h2 dir="auto" class:long={text.length > 160} class:answered={poll}>{text}</h2>
+      {#if poll}
+        <Predictions {poll} chosen={own?.chosen ?? null} isAlone={false} hasQuestion={false} />
+        {#if best}<Scores {best} own={own?.score ?? null} />{/if}
+      {/if}
+    {/if}
+  </div>
+{/if}
+
+<style>
+  div {
+    --poll-width: 100%;
+    --poll-size: 1em;
+
+    gap: 0.8em;
+    align-content: center;
+    width: min(100%, 46em);
+    margin: 0 auto;
+    padding: 0.6em var(--edge);
+    overflow-wrap: anywhere;
+  }
+
+  .large {
+    align-content: safe center;
+    width: 100%;
+    padding-inline: 6vw;
+    overflow: hidden;
+    font-size: max(var(--t-s), var(--fit, 1) * 1.3em);
+  }
+
+  h2 {
+    font-size: 1.65em;
+    white-space: pre-line;
+  }
+
+  .answered {
+    font-size: 1.25em;
+  }
+
+  .long {
+    font-size: 1.1em;
+  }
+</style>

@@ -1,0 +1,209 @@
+<script lang="ts">
+  import type { LessonActions, LessonView, OwnPart } from '../view.ts';
+  import Explained from '#ui/base/kit/glossary/Explained.svelte';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import Predictions from './Predictions.svelte';
+  import VoteNote from './VoteNote.svelte';
+
+  /** The lower part of a lesson, where the thumb is: the answers, or one sentence and one button. */
+  interface Props {
+    readonly view: LessonView;
+    readonly own: OwnPart | null;
+    readonly actions: LessonActions;
+    /** `null` alone. */
+    readonly room: { readonly conductorName: string; readonly isConductor: boolean } | null;
+  }
+  const { view, own, actions, room }: Props = $props();
+  const { question, poll, phase, turn, progress } = $derived(view);
+  const button = $derived(own?.button ?? '');
+  const isOver = $derived(phase === 'result' || phase === 'verdict');
+  let box: HTMLElement;
+
+  // A button that was pressed disappears. The keyboard goes on from here.
+  $effect(() => {
+    void [phase, turn, button];
+    if (document.activeElement === document.body) box.focus({ preventScroll: true });
+  });
+  $effect(() => {
+    if (room && button !== '' && navigator.userActivation?.hasBeenActive) navigator.vibrate?.(60);
+  });
+</script>
+
+<div
+  class="caption"
+  class:asking={question}
+  class:ended={phase === 'verdict'}
+  bind:this={box}
+  tabindex="-1"
+>
+  <div role="status">
+    {#if question}
+      <p class="unseen">{question.given} {question.text}</p>
+    {:else}
+      {#if view.record}<p class="soft note">Verdict</p>{/if}
+      <p class="say"><Explained text={view.caption} /></p>
+      {#if poll?.why}<p data-spare="2"><Explained text={poll.why} /></p>{/if}
+    {/if}
+    <p class="soft note">
+      {room ? view.source : ''}
+      {button === '' ? view.status : ''}
+      {#if own?.isAudience && !isOver}You have no seat in this lesson, but you answer its questions.{/if}
+      {#if progress.isSlow && (room?.isConductor ?? true)}{`“${room ? 'Play again' : 'Back'}” tries again, and “Skip” goes on.`}{/if}
+      {#if isOver && own && room && !room.isConductor}{room.conductorName} will start the next step.{/if}
+    </p>
+  </div>
+  {#if question && !poll}
+    <div class="answers" class:many={question.answers.length > 3} role="group" aria-label="Answers">
+      {#each question.answers as { answer, text } (answer)}
+        {#if own}
+          <button
+            type="button"
+            class:primary={own.chosen === answer}
+            aria-pressed={own.chosen === answer}
+            disabled={phase === 'voted'}
+            onclick={() => actions.answer(answer)}
+          >
+            <bdi dir="auto">{text}</bdi>{#if own.chosen === answer}<Icon name="lock" />{/if}
+          </button>
+        {:else}<p dir="auto">{text}</p>{/if}
+      {/each}
+    </div>
+    <p class="soft note">
+      {#if room}<VoteNote {view} {own} />{:else}Guess first. Then you will see it happen.{/if}
+    </p>
+  {:else if poll}
+    <Predictions {poll} chosen={own?.chosen ?? null} isAlone={!room} />
+  {:else if button !== '' || own?.undo}
+    <div class="do">
+      {#if button !== ''}
+        {#if room}<strong>It is your turn.</strong>{/if}
+        <button class="primary" type="button" onclick={() => actions.press()}>{button}</button>
+        <p class="soft note number">
+          {room && /Crash|Wipe|Switch off/.test(button) ? 'Your device itself is safe.' : ''} In {progress.secondsLeft}
+          s, a bot does it for you.
+        </p>
+      {/if}
+      {#if own?.undo}
+        <button type="button" onclick={() => actions.undo()}>
+          {own.undo === 'press' ? 'Undo' : 'Undo changes from outside the lesson'}
+        </button>
+      {/if}
+    </div>
+  {:else if !own && phase === 'act' && progress.waiting.length > 0 && view.status !== ''}
+    <p class="soft note number">In {progress.secondsLeft} s, a bot does it.</p>
+  {/if}
+</div>
+
+<style>
+  .caption {
+    display: flex;
+    gap: 0.6em 2em;
+    align-items: center;
+    min-height: 6.5em;
+    outline: none;
+  }
+
+  [role='status'] {
+    display: grid;
+    flex: 1;
+    gap: 0.3em;
+    min-width: 0;
+    line-height: 1.3;
+  }
+
+  .say {
+    font-size: 1.3em;
+    font-weight: var(--bold);
+    line-height: 1.2;
+    text-wrap: pretty;
+  }
+
+  .note {
+    font-size: max(var(--t-s), 0.82em);
+  }
+
+  .do {
+    display: grid;
+    flex: 0 0 34%;
+    gap: var(--s1);
+  }
+
+  .asking {
+    --poll-width: 100%;
+
+    flex-direction: column;
+    gap: 0.3em;
+    align-items: stretch;
+    text-align: center;
+  }
+
+  .answers {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(7em, 1fr));
+    gap: 0.5em;
+  }
+
+  .answers > * {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    min-height: 3.3em;
+    padding: 0.3em 0.9em;
+    font-weight: var(--bold);
+    line-height: 1.2;
+    text-align: left;
+    border: 1px solid var(--line-strong);
+    border-radius: var(--radius);
+  }
+
+  .do .primary {
+    min-height: 3.3em;
+  }
+
+  @media (--not-phone) {
+    .asking {
+      --poll-size: 1.2em;
+    }
+
+    .answers:has(> p) {
+      font-size: 1.2em;
+    }
+
+    .many:has(> p) {
+      grid-template-columns: repeat(auto-fit, minmax(28%, 1fr));
+    }
+
+    .many:has(> p:nth-child(4):last-child) {
+      grid-template-columns: 1fr 1fr;
+    }
+  }
+
+  @media (--phone) {
+    .caption {
+      flex-direction: column;
+      align-items: stretch;
+      min-height: 11em;
+    }
+
+    /* No button comes and goes here, so it needs no spare room. */
+    .ended {
+      min-height: 0;
+    }
+
+    .say {
+      font-size: 1.1em;
+    }
+
+    .do {
+      flex: none;
+    }
+
+    .answers:not(.many) {
+      grid-template-columns: 1fr;
+    }
+
+    .many:has(> :nth-child(4):last-child) {
+      grid-template-columns: repeat(2, minmax(0, 1fr));
+    }
+  }
+</style>

@@ -1,0 +1,227 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { LessonActions, LessonView } from '../view.ts';
+  import Explained from '#ui/base/kit/glossary/Explained.svelte';
+  import { fit } from '#ui/base/kit/fit.ts';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import { setSubject } from '#ui/base/kit/glossary/subject.ts';
+  import HeldScene from '#ui/cluster/scene/HeldScene.svelte';
+  import Slide from '#ui/cluster/stage/Slide.svelte';
+  import ItemBody from './ItemBody.svelte';
+  import ItemCaption from './ItemCaption.svelte';
+  import LessonCaption from './LessonCaption.svelte';
+  import LessonSteps from './LessonSteps.svelte';
+  import RealCaseNote from './RealCaseNote.svelte';
+  import Scores from './Scores.svelte';
+
+  /** A lesson on a phone, a laptop or a wall: above what there is to see, below the one thing to do. */
+  interface Props {
+    readonly view: LessonView;
+    readonly actions: LessonActions;
+    /** `null` alone. */
+    readonly room: {
+      conductorName: string;
+      isConductor: boolean;
+      isWall: boolean;
+      /** The id of this tab's person, if the screen is theirs alone. */
+      self?: string | null;
+      /** Shows the result again on all screens, if this tab may. */
+      onShowAll?: (() => void) | undefined;
+    } | null;
+    /** Draws the running cluster; `null` until that of this step runs. The hall has a lighter picture than members. */
+    readonly live: Snippet | null;
+    /** Draws the scenario of an agenda. Other screens show only its captions. */
+    readonly scenario?: Snippet<[route: string]> | undefined;
+    readonly corner?: Snippet;
+    readonly notes?: Snippet;
+    /** Below the results, after the verdict. */
+    readonly ending?: Snippet;
+    readonly foot: Snippet;
+  }
+  const { view, actions, room, live, scenario, corner, notes, ending, foot }: Props = $props();
+  const { question, record, progress } = $derived(view);
+  setSubject(() => (view.look === 'paper' || view.look === 'sessions' ? 'programs' : 'protocols'));
+  const isWall = $derived(room?.isWall ?? false);
+  const own = $derived(isWall ? null : view.own);
+  const secrets = $derived(own ? [...own.secrets, ...own.testimonies] : []);
+  const turnInRoom = $derived(room && view.turn);
+  /** Each step covers the card again. */
+  let isCardOpen = $derived(turnInRoom === null);
+  let isCardSeen = $derived(turnInRoom === null);
+  /** Nobody can say that they have read their card before they have opened it. */
+  const isCardDue = $derived(!isCardSeen && Boolean(own?.button && secrets.length));
+  const toCard: LessonActions = {
+    answer: (answer) => actions.answer(answer),
+    undo: () => actions.undo(),
+    press: () => (isCardOpen = isCardSeen = true),
+  };
+</script>
+
+<Slide {isWall} {notes} {foot} isCaptionFirst={record !== null && !view.item}>
+  {#snippet head()}<LessonSteps {view} />{@render corner?.()}{/snippet}
+  {#if view.item && !question}
+    <ItemBody {view} {isWall} {scenario} />
+  {:else if view.scene && view.phase === 'result'}
+    {#key view.turn}
+      <HeldScene
+        scene={view.scene}
+        replay={view.replay}
+        self={room?.self ?? null}
+        heading={room
+          ? 'The room’s picture, held at the result'
+          : 'Simulated, and held at the result'}
+        large={isWall}
+        onShowAll={room?.onShowAll}
+      />
+    {/key}
+  {:else if live && !view.isHidden && !record}
+    {@render live()}
+  {:else}
+    <div class="text" class:wide={view.realCase} class:large={isWall} {@attach isWall && fit}>
+      {#if secrets.length}
+        <details
+          bind:open={isCardOpen}
+          ontoggle={({ currentTarget }) => (isCardSeen ||= currentTarget.open)}
+        >
+          <summary>
+            <Icon name="lock" size={16} />{room
+              ? 'Your secret card. Hide your screen, then tap.'
+              : 'What they say'}
+          </summary>
+          {#each secrets as text (text)}<p>{text}</p>{/each}
+        </details>
+      {/if}
+      {#if question}
+        <p class="given"><Explained text={question.given} /></p>
+        <h2 dir="auto">{question.text}</h2>
+        {#if room}
+          <p class="soft number">
+            {progress.answered} of {progress.voters} have answered.
+            {#if view.phase === 'voted'}<strong>The vote is closed.</strong>
+            {:else if progress.isCounting}<strong>{progress.secondsLeft} s left</strong>{/if}
+          </p>
+        {/if}
+      {:else if record}
+        <div class="record">
+          <div class="results" data-spare={view.realCase && record.results.length + 1}>
+            <h2>What happened</h2>
+            <ol>
+              {#each record.results as { step, text, source }, i (step)}<li
+                  value={i + 1}
+                  data-spare={1 + i}
+                >
+                  <Explained {text} />
+                  {#if room}<small class="soft" data-spare="0">{source}</small>{/if}
+                </li>{/each}
+            </ol>
+          </div>
+          {#if view.realCase}<RealCaseNote realCase={view.realCase} {isWall} />{/if}
+        </div>
+        {#if view.best}<Scores best={view.best} own={own?.score ?? null} />{/if}
+        {@render ending?.()}
+      {:else if view.isHidden && !secrets.length}
+        <h2>The cards are secret</h2>
+        <p class="soft">The screens show the computers again after you have guessed.</p>
+      {/if}
+    </div>
+  {/if}
+  {#snippet caption()}
+    {#if view.item && !question}<ItemCaption {view} />{:else}<LessonCaption
+        {view}
+        own={own && isCardDue ? { ...own, button: 'Show my card' } : own}
+        actions={isCardDue ? toCard : actions}
+        {room}
+      />{/if}
+  {/snippet}
+</Slide>
+
+<style>
+  .text {
+    display: grid;
+    gap: 0.8em;
+    align-content: center;
+    width: min(100%, 46em);
+    margin: 0 auto;
+    padding: 0.6em var(--edge);
+  }
+
+  .wide {
+    width: min(100%, 70em);
+  }
+
+  .record {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 1em 2em;
+    align-items: start;
+  }
+
+  .results {
+    display: grid;
+    flex: 1 1 16em;
+    gap: 0.8em;
+  }
+
+  .large {
+    align-content: safe center;
+    width: 100%;
+    padding-inline: 6vw;
+    overflow: hidden;
+    font-size: max(var(--t-s), var(--fit, 1) * 1.3em);
+    line-height: 1.25;
+
+    small {
+      font-size: max(var(--t-s), 0.7em);
+    }
+  }
+
+  .given {
+    font-size: 1.1em;
+  }
+
+  h2 {
+    font-size: 1.65em;
+  }
+
+  ol {
+    display: grid;
+    gap: 0.5em;
+    padding-left: 1.5em;
+    list-style: decimal;
+  }
+
+  details {
+    padding: 0 var(--s3);
+    font-weight: var(--semibold);
+    background: var(--raised);
+    border: 2px dashed var(--line-strong);
+    border-radius: var(--radius-l);
+  }
+
+  /* All cards are equally large. */
+  details[open] {
+    min-height: 12em;
+  }
+
+  summary {
+    display: flex;
+    gap: var(--s2);
+    align-items: center;
+    min-height: 3em;
+    padding-block: var(--s2);
+    color: var(--ink-soft);
+    cursor: pointer;
+  }
+
+  @media (--short) {
+    .text {
+      gap: 0.4em;
+    }
+    .given {
+      font-size: 1em;
+    }
+    h2 {
+      font-size: 1.3em;
+    }
+  }
+</style>

@@ -1,0 +1,76 @@
+<script lang="ts">
+  import { chapters } from '#features/workshop/lessons/chapters.ts';
+  import type { LessonView } from '../view.ts';
+
+  /** The title of a lesson, its chapter, and how far it is. */
+  const { view }: { view: LessonView } = $props();
+  const { title, chapter, steps, step, record, place, item } = $derived(view);
+  const hasSteps = $derived(!item || steps.length > 1);
+  /** The last stop of a scenario is a step like the others. */
+  const isDone = $derived(record !== null && !item);
+</script>
+
+<div>
+  <h1 dir="auto">{title}</h1>
+  <p class="soft">
+    {#if place}Item {place.index + 1} of {place.count}{:else}{chapter > 0
+        ? `Chapter ${chapter}: `
+        : ''}{chapters[chapter]}{/if}
+    {#if hasSteps}· {isDone ? 'done' : `step ${step + 1} of ${steps.length}`}{/if}
+  </p>
+</div>
+{#if hasSteps}<ol aria-label="Steps">
+    {#each steps as name, i (i)}
+      <li class:reached={i <= step} aria-current={i === step && !isDone ? 'step' : undefined}>
+        {name}
+      </li>
+    {/each}
+  </ol>{/if}
+
+<style>
+  p {
+    font-size: max(var(--t-s), 0.65em);
+  }
+
+  ol {
+    display: flex;
+    flex: 1;
+    gap: var(--s1);
+    margin-inline: 2em;
+    font-size: 0.8em;
+  }
+
+  li {
+    flex: 1;
+    max-width: 12em;
+    color: var(--ink-soft);
+    border-bottom: 0.3em solid var(--line);
+  }
+
+  .reached {
+    border-color: var(--ink);
+  }
+
+  [aria-current] {
+    color: var(--ink);
+    font-weight: var(--bold);
+  }
+
+  @media (--narrow) {
+    div {
+      flex: 1;
+    }
+
+    ol {
+      flex-basis: 100%;
+      order: 1;
+      margin: 0;
+      font-size: 0;
+    }
+
+    li {
+      max-width: none;
+      border-width: 4px;
+    }
+  }
+</style>

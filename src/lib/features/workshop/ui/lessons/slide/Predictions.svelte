@@ -1,0 +1,153 @@
+<script lang="ts">
+  import type { Poll } from '#features/workshop/lessons/messages.ts';
+
+  /** What people had predicted, as bars. Wrong answers are normal: they get no colour. */
+  interface Props {
+    readonly poll: Poll;
+    readonly chosen: number | null;
+    readonly isAlone: boolean;
+    /** `false` where the question stands above it already. */
+    readonly hasQuestion?: boolean;
+  }
+  const { poll, chosen, isAlone, hasQuestion = true }: Props = $props();
+
+  /** Of more suspects than this, only those with votes are shown. */
+  const answersMax = 6;
+  const hasTwoRounds = $derived(poll.answers.some(({ before }) => before !== null));
+  const most = $derived(
+    Math.max(1, ...poll.answers.flatMap(({ count, before }) => [count, before ?? 0])),
+  );
+</script>
+
+{#snippet bar(count: number, isFirst: boolean)}
+  <span class="bar number" class:first={isFirst}>
+    <i style:--share={count / most}></i>{count}<span class="unseen">{isFirst ? ' →' : ' ×'}</span>
+  </span>
+{/snippet}
+
+<div
+  class="poll"
+  class:two={hasTwoRounds}
+  class:many={poll.answers.length > 3}
+  class:alone={isAlone}
+>
+  {#if hasQuestion}<p class="soft" dir="auto" data-spare="1">{poll.text}</p>{/if}
+  {#if hasTwoRounds}<p class="heads soft"><span>First vote</span> <span>Second vote</span></p>{/if}
+  <ul aria-label="Predictions">
+    {#each poll.answers as { text, count, before }, i (i)}
+      {#if poll.answers.length <= answersMax || count > 0 || before || i === poll.right}
+        <li class:right={i === poll.right}>
+          {#if !isAlone}
+            {#if hasTwoRounds}{@render bar(before ?? 0, true)}{/if}
+            {@render bar(count, false)}
+          {/if}
+          <span class="answer">
+            <bdi>{text}</bdi>
+            {#if i === poll.right}<span class="tag tone-ok">✓ right</span>{/if}
+            {#if i === chosen}<span class="tag">your answer</span>{/if}
+          </span>
+        </li>
+      {/if}
+    {/each}
+  </ul>
+</div>
+
+<style>
+  .poll {
+    display: grid;
+    grid-template-columns: fit-content(62%) minmax(0, 1fr);
+    column-gap: 0.8em;
+    min-width: 0;
+    font-size: max(var(--t-s), var(--poll-size, 0.88em));
+    line-height: 1.2;
+    text-align: left;
+  }
+
+  .two {
+    grid-template-columns: fit-content(44%) repeat(2, minmax(0, 1fr));
+  }
+
+  .alone {
+    grid-template-columns: minmax(0, 1fr);
+  }
+
+  p,
+  ul,
+  li {
+    grid-column: 1 / -1;
+  }
+
+  ul,
+  li,
+  .heads {
+    display: grid;
+    grid-template-columns: subgrid;
+    align-items: center;
+    padding-block: 0.22em;
+  }
+
+  .many li {
+    padding-block: 0.1em;
+  }
+
+  .heads :first-child {
+    grid-column: 2;
+  }
+
+  .answer {
+    order: -1;
+  }
+
+  .bar {
+    position: relative;
+    display: flex;
+    gap: 0.3em;
+    align-items: center;
+    font-weight: var(--bold);
+    white-space: nowrap;
+  }
+
+  /* Four digits have room behind the longest bar. */
+  i {
+    flex: none;
+    width: max(2px, var(--share) * (100% - 3.2em));
+    height: 1.1em;
+    background: var(--ink-soft);
+    border-radius: 0 0.2em 0.2em 0;
+  }
+
+  .right {
+    font-weight: var(--bold);
+  }
+
+  .right i {
+    background: var(--ok);
+  }
+
+  .first i {
+    opacity: 0.55;
+  }
+
+  .tag {
+    padding: 0 0.5em;
+    font-size: max(var(--t-s), 0.85em);
+    white-space: nowrap;
+    border: 1px solid;
+    border-radius: 1em;
+  }
+
+  @media (--not-phone) {
+    .poll {
+      flex: 0 0 auto;
+      width: var(--poll-width, 44%);
+    }
+
+    .two {
+      width: var(--poll-width, 52%);
+    }
+
+    .alone {
+      width: 36%;
+    }
+  }
+</style>

@@ -1,0 +1,21 @@
+<script lang="ts">
+  import type { Best } from '#features/workshop/lessons/messages.ts';
+
+  /** The best few, and on a person's screen their own score. */
+  const { best, own = null }: { best: Best; own?: number | null } = $props();
+</script>
+
+<p>
+  <strong>Right answers so far:</strong>
+  {#each best as { id, name, sum }, i (id)}{i > 0 ? ' · ' : ''}<span translate="no">
+      <bdi>{name}</bdi>
+      {sum}
+    </span>{:else}none{/each}
+</p>
+{#if own !== null}<p><strong>Your right answers:</strong> {own}</p>{/if}
+
+<style>
+  span {
+    white-space: nowrap;
+  }
+</style>

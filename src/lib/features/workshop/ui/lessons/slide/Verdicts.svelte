@@ -1,0 +1,54 @@
+<script lang="ts">
+  import type { Best } from '#features/workshop/lessons/messages.ts';
+  import type { HallView } from '#features/workshop/lessons/public-view.ts';
+  import Explained from '#ui/base/kit/glossary/Explained.svelte';
+  import { fit } from '#ui/base/kit/fit.ts';
+  import Scores from './Scores.svelte';
+
+  /** The verdicts of a workshop, and its scores. */
+  interface Props {
+    readonly past: NonNullable<HallView['summary']>['verdicts'];
+    /** `null` unless the room keeps a score. */
+    readonly best: Best | null;
+    /** This person's score. */
+    readonly own?: number | null;
+    readonly isWall?: boolean;
+  }
+  const { past, best, own = null, isWall = false }: Props = $props();
+</script>
+
+<div class="verdicts" class:large={isWall} {@attach isWall && fit}>
+  {#each past as { title, verdict, isOwnText }, i (i)}
+    <div data-spare={past.length + i}>
+      <h2 dir="auto">{title}</h2>
+      <p data-spare={i} dir="auto">
+        {#if isOwnText}{verdict}{:else}<Explained text={verdict} />{/if}
+      </p>
+    </div>
+  {:else}<p>No lesson has reached its end.</p>{/each}
+  {#if best}<Scores {best} {own} />{/if}
+</div>
+
+<style>
+  .verdicts {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 24em), 1fr));
+    gap: 0.8em 2em;
+    align-content: center;
+    padding: 0.5em var(--edge);
+    font-size: 0.9em;
+  }
+
+  .large {
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 28vw), 1fr));
+    gap: 0.5em 1.5em;
+    align-content: safe center;
+    overflow: hidden;
+    font-size: max(var(--t-s), var(--fit, 1) * 1em);
+    line-height: 1.2;
+  }
+
+  h2 {
+    font-size: 1em;
+  }
+</style>

@@ -1,0 +1,27 @@
+<script lang="ts">
+  import type { OwnAnswer, PublicView } from '#features/workshop/lessons/public-view.ts';
+
+  /** Below the answers in a room: what has become of this person's vote, and who will learn it. */
+  const { view, own }: { view: PublicView; own: OwnAnswer | null } = $props();
+  const isAgain = $derived(view.question?.round === 2);
+
+  const standing = $derived.by(() => {
+    if (view.phase === 'voted') {
+      if (!own) return '';
+      return own.isCounted ? 'Your answer is counted.' : 'You have no answer in this vote.';
+    }
+    const again = isAgain ? 'The same question again. ' : '';
+    if (!own) return `${again}Answer on your own device.`;
+    if (own.chosen === null) return isAgain ? `${again}You may change your mind.` : 'Just guess.';
+    return own.isCounted
+      ? 'Your answer is counted. You can change it until the vote closes.'
+      : 'Sending your answer…';
+  });
+</script>
+
+<span role="status">{standing}</span>
+{#if view.question?.isByName}
+  <strong>The lecturer can save your answer with your name.</strong>
+{:else if own}
+  <span>Your answer appears in no list with your name.</span>
+{/if}

@@ -1,0 +1,47 @@
+<script lang="ts">
+  import type { Agenda } from '#features/workshop/lessons/agenda.ts';
+  import ConfirmButton from '#ui/base/kit/ConfirmButton.svelte';
+  import { titleOf } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
+  import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
+  import { plannedStart } from './clock.ts';
+
+  /** The agenda with its planned minutes. Two presses go to any item. */
+  const { lessons, agenda }: { lessons: RoomLessons; agenda: Agenda } = $props();
+  const running = $derived(lessons.workshop?.run?.place?.index);
+
+  function go(index: number) {
+    const { isScored = false, isByName = false } = lessons.workshop ?? {};
+    const choice = { agenda, index };
+    void lessons.lead.give({ type: 'start', choice, isScored, isByName, holder: null });
+  }
+</script>
+
+<ol>
+  {#each agenda.items as item, i (i)}
+    {@const id = `agenda-item-${i}`}
+    <li aria-current={i === running ? 'step' : undefined}>
+      <span class="small soft number">{`${plannedStart(agenda, i)} min`}</span>
+      <span {id} dir="auto">{titleOf(item)}</span>
+      {#if i === running}<strong>now</strong>
+      {:else}
+        <ConfirmButton label="Go" confirm="Go there?" describedBy={id} onConfirm={() => go(i)} />
+      {/if}
+    </li>
+  {/each}
+</ol>
+
+<style>
+  li {
+    display: grid;
+    grid-template-columns: 3.4em minmax(0, 1fr) auto;
+    gap: var(--s2);
+    align-items: center;
+    min-height: var(--touch);
+    padding-block: 2px;
+    overflow-wrap: anywhere;
+  }
+
+  [aria-current] {
+    font-weight: var(--bold);
+  }
+</style>

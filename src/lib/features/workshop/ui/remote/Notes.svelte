@@ -1,0 +1,29 @@
+<script lang="ts">
+  import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
+  import { notesOf } from './notes.ts';
+
+  /** The notes on the page that the screens show. They give the answer away. */
+  const { lessons }: { lessons: RoomLessons } = $props();
+  const run = $derived(lessons.workshop?.earlier?.run ?? lessons.workshop?.run);
+  const lines = $derived(run ? notesOf(run, lessons.agenda, lessons.nameOf).lines : []);
+</script>
+
+{#if lines.length > 0}
+  <dl>
+    {#each lines as { label, text } (label)}
+      <dt class="small soft">{label}</dt>
+      <dd dir="auto">{text}</dd>
+    {/each}
+  </dl>
+{:else}<p class="soft">This item has no notes.</p>{/if}
+
+<style>
+  dd {
+    white-space: pre-line;
+    overflow-wrap: anywhere;
+  }
+
+  dd + dt {
+    margin-top: var(--s2);
+  }
+</style>

@@ -1,0 +1,226 @@
+<script lang="ts">
+  import type { RoomSession } from '#runtime/room/session.ts';
+  import FreezeButton from '#ui/panels/facilitator/FreezeButton.svelte';
+  import type { Orders } from '#ui/panels/facilitator/orders.ts';
+  import { count } from '#ui/base/kit/words/amounts.ts';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import { agendaTitle } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
+  import ConductorButtons from '#features/workshop/ui/lessons/room/ConductorButtons.svelte';
+  import LessonPicker from '#features/workshop/ui/lessons/picker/LessonPicker.svelte';
+  import ResultsButton from '#features/workshop/ui/lessons/room/ResultsButton.svelte';
+  import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
+  import type { LobbyMember } from '#ui/cluster/model/members.ts';
+  import PeopleButton from '#ui/panels/people/PeopleButton.svelte';
+  import type { HallStatus } from '#ui/cluster/status/hall.ts';
+  import type { RoomHeader } from '#ui/cluster/status/header.ts';
+  import AgendaJumps from './AgendaJumps.svelte';
+  import { clockWords } from './clock.ts';
+  import Notes from './Notes.svelte';
+  import OnTheWall from './OnTheWall.svelte';
+
+  /** A lecturer's phone: above what to read, below the buttons for one thumb. The wall conducts. */
+  interface Props {
+    readonly screen: {
+      readonly session: RoomSession;
+      readonly lessons: RoomLessons;
+      readonly orders: Orders;
+    };
+    readonly header: RoomHeader;
+    readonly hall: HallStatus;
+    readonly members: readonly LobbyMember[];
+    readonly isWallBlank: boolean;
+    /** Whether this browser cannot keep the screen on. */
+    readonly maySleep: boolean;
+  }
+  const { screen, header, hall, members, isWallBlank, maySleep }: Props = $props();
+  const { session, lessons, orders } = $derived(screen);
+  const { lead, view, agenda, workshop } = $derived(lessons);
+  const { desk } = $derived(lead);
+  const problem = $derived(header.problem || (desk?.problem ?? ''));
+  const place = $derived(
+    [
+      view?.place && `Item ${view.place.index + 1} of ${view.place.count}`,
+      view &&
+        !view.record &&
+        view.steps.length > 1 &&
+        `step ${view.step + 1} of ${view.steps.length}`,
+    ]
+      .filter(Boolean)
+      .join(', '),
+  );
+  const namedHandsMax = 3;
+  /** The list of hands has a limit, and the desk counts them all. */
+  const hands = $derived(desk?.hands ?? 0);
+  const handNames = $derived(
+    hall.hands.slice(0, namedHandsMax).map((id) => session.moderation.nameOf(id)),
+  );
+
+  function takePart() {
+    lead.beRemote(false);
+    session.setWantsSeat(true);
+  }
+</script>
+
+<div class="remote">
+  <header>
+    <h1 class="ellipsis" dir="auto">{view?.title ?? 'Remote'}</h1>
+    <p class="row spread small number">
+      <span class="soft">{place}</span>
+      {#if desk && desk.minutes !== null}
+        <span class="row tight" role="timer">
+          <Icon name="clock" size={16} />{clockWords(
+            desk.minutes,
+            agenda,
+            workshop?.run?.place?.index,
+          )}
+        </span>
+      {/if}
+    </p>
+  </header>
+
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+  <main class="stack" tabindex="0">
+    {#if !header.facilitator}
+      <p>
+        This device does not lead yet. On the wall, press “Lead from your phone”, and scan the code.
+      </p>
+      <button type="button" onclick={takePart}>Take part as a guest</button>
+    {:else}
+      {#if !lead.isConnected}
+        <div class="note stack wash-fail" role="alert">
+          <p><strong>Not connected to the wall.</strong> This device keeps trying.</p>
+          {#if lead.isOwnerGone && lessons.isOn}
+            <p>If the wall is gone for good, this device can lead. The step then begins again.</p>
+            <button type="button" onclick={() => lessons.conducting?.takeOver()}>
+              Lead from this device
+            </button>
+          {/if}
+        </div>
+      {/if}
+      {#if problem !== ''}<p class="note wash-fail" role="alert">{problem}</p>{/if}
+      {#if isWallBlank}<p class="note wash-unknown" role="status">The wall is blank.</p>{/if}
+      {#if header.frozen}<p class="note wash-unknown" role="status">The room is frozen.</p>{/if}
+      {#if hands > 0}
+        <p class="note wash-ok">
+          <strong>{count(hands, 'raised hand')}:</strong>
+          <span translate="no">{handNames.join(', ')}{hands > handNames.length ? ' …' : ''}</span>
+        </p>
+      {/if}
+
+      <section class="surface stack tight" aria-label="Now">
+        <h2>On the wall</h2>
+        {#if view}<OnTheWall {lessons} {view} />
+        {:else if lessons.isOn}
+          <p>The summary of the lessons.</p>
+          <button type="button" onclick={() => lead.give({ type: 'leave' })}>Play freely</button>
+        {:else}<p>No lesson runs yet.</p>{/if}
+      </section>
+      {#if view}
+        <section class="surface stack tight" aria-label="Notes">
+          <h2>Notes, only for you</h2>
+          <Notes {lessons} />
+        </section>
+      {/if}
+      <section class="surface stack tight" aria-label="Agenda">
+        <h2 dir="auto">{agenda ? agendaTitle(agenda) : 'Agenda'}</h2>
+        {#if agenda}<AgendaJumps {lessons} {agenda} />{/if}
+        <div class="row wrap">
+          <LessonPicker {lessons} {members} quiet={agenda !== null} />
+          <ResultsButton {session} {lessons} />
+        </div>
+      </section>
+      {#if maySleep}
+        <p class="small soft">
+          This browser cannot keep the screen on. After a sleep, the remote connects again.
+        </p>
+      {/if}
+      <button class="quiet" type="button" onclick={() => lead.beRemote(false)}>
+        Show the room instead
+      </button>
+    {/if}
+  </main>
+
+  {#if header.facilitator}
+    <footer class="stack tight">
+      <div class="tools">
+        <PeopleButton isTool />
+        <FreezeButton isFrozen={header.frozen} onFreeze={orders.freeze} />
+        <button class="tool" type="button" onclick={() => orders.blankWall(!isWallBlank)}>
+          <Icon name="screen" />{isWallBlank ? 'Show the wall' : 'Blank the wall'}
+        </button>
+      </div>
+      {#if desk && desk.wait !== 'unchosen'}<ConductorButtons {lead} {desk} isLarge />{/if}
+    </footer>
+  {/if}
+</div>
+
+<style>
+  .remote {
+    display: grid;
+    grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr);
+    width: min(100%, 34rem);
+    height: 100dvh;
+    margin-inline: auto;
+    /* A double tap must not zoom. */
+    touch-action: manipulation;
+  }
+
+  header,
+  main,
+  footer,
+  section,
+  .note {
+    padding: var(--s2) var(--s3);
+  }
+
+  h1 {
+    font-size: var(--t-l);
+  }
+
+  h2 {
+    font-size: var(--t-s);
+    color: var(--ink-soft);
+    overflow-wrap: anywhere;
+  }
+
+  main {
+    grid-template-columns: minmax(0, 1fr);
+    align-content: start;
+    padding-top: 0;
+    overflow-y: auto;
+    overscroll-behavior: contain;
+  }
+
+  .note {
+    color: var(--ink);
+    border-radius: var(--radius);
+  }
+
+  footer {
+    padding-block: 0 max(var(--s2), env(safe-area-inset-bottom));
+    background: var(--surface);
+    border-top: 1px solid var(--line);
+  }
+
+  .tools {
+    display: grid;
+    grid-template-columns: repeat(3, 1fr);
+  }
+
+  /* A tool is wide here, so its count stands beside the icon. */
+  .tools :global(.count) {
+    right: calc(50% - 2.6em);
+  }
+
+  @media (--phone-sideways) {
+    .remote {
+      grid-template: auto minmax(0, 1fr) / minmax(0, 1fr) 20rem;
+      width: 100%;
+    }
+
+    footer {
+      grid-area: 1 / 2 / 3;
+      align-content: end;
+    }
+  }
+</style>

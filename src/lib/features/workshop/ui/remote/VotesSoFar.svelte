@@ -1,0 +1,56 @@
+<script lang="ts">
+  import type { PublicView } from '#features/workshop/lessons/public-view.ts';
+
+  /** The votes on the open question, which the room does not see yet. */
+  interface Props {
+    readonly question: NonNullable<PublicView['question']>;
+    /** By round and answer. */
+    readonly tally: readonly (readonly number[])[];
+    readonly right: number | null;
+  }
+  const { question, tally, right }: Props = $props();
+  const counts = $derived(tally.at(-1) ?? []);
+  const sum = $derived(counts.reduce((all, count) => all + count, 0));
+</script>
+
+<ul class="stack tight" aria-label="Votes so far">
+  {#each question.answers as { answer, text } (answer)}
+    {@const count = counts[answer] ?? 0}
+    <li>
+      <span dir="auto">
+        {text}
+        {#if answer === right}<strong class="tone-ok">✓ right</strong>{/if}
+      </span>
+      <span class="number">
+        {#if tally.length > 1}<span class="soft">{`${tally[0]?.[answer] ?? 0} →`}</span>{/if}
+        <strong>{count}</strong>
+      </span>
+      <i class:right={answer === right} style:--share="{(100 * count) / Math.max(1, sum)}%"></i>
+    </li>
+  {/each}
+</ul>
+
+<style>
+  li {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    gap: 2px var(--s2);
+    overflow-wrap: anywhere;
+  }
+
+  i {
+    --bar: var(--line-strong);
+    grid-column: 1 / -1;
+    height: 10px;
+    background: linear-gradient(to right, var(--bar) var(--share), var(--sunken) var(--share));
+    border-radius: 5px;
+  }
+
+  .right {
+    --bar: var(--ok);
+  }
+
+  .tone-ok {
+    white-space: nowrap;
+  }
+</style>

@@ -1,0 +1,92 @@
+<script lang="ts">
+  import { withNames } from '#features/workshop/lessons/run.ts';
+  import type { RoomSession } from '#runtime/room/session.ts';
+  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import { Saving } from '#ui/screens/saved-run/saving.svelte.ts';
+  import { questionsOf } from './csv.ts';
+  import { namerOf, saveTable, saveWorkshop, type WorkshopResults } from './save.ts';
+
+  /** The files of a workshop, for a facilitator. It may be open on the wall, so it shows no votes. */
+  interface Props {
+    readonly session: RoomSession;
+    /** Read anew at each press. */
+    readonly results: WorkshopResults;
+    /** The same as `results.records`, whenever they change. */
+    readonly records: WorkshopResults['records'];
+    readonly isByName: boolean;
+    readonly onByName: (isByName: boolean) => void;
+    readonly onClose: () => void;
+  }
+  const { session, results, records, isByName, onByName, onClose }: Props = $props();
+  const questions = $derived(questionsOf(records));
+  const announced = $derived(questions.filter((one) => one.isByName).length);
+  const counted = (count: number): string => (count === 1 ? '1 question' : `${count} questions`);
+  const saving = new Saving('Saved.');
+
+  function saveFile() {
+    const named = withNames(results.records, namerOf(session, results.ballots));
+    if (saving.isBusy) saving.cancel();
+    else void saving.run((progress) => saveWorkshop(session, named, progress));
+  }
+</script>
+
+<Sheet title="Results" {onClose}>
+  <section class="stack">
+    <h3>By question</h3>
+    <p class="soft">
+      {questions.length > 0
+        ? `The votes for each answer, and the right one, for ${counted(questions.length)} so far.`
+        : 'Nobody has answered a question yet.'}
+    </p>
+    <button
+      type="button"
+      disabled={questions.length === 0}
+      onclick={() => saveTable(session, results, 'question')}
+    >
+      Save by question (CSV)
+    </button>
+  </section>
+  <section class="stack">
+    <h3>By person</h3>
+    <p class="soft">
+      {announced > 0
+        ? `Who answered what, for the ${counted(announced)} that announced it.`
+        : 'You get names only for questions that announce it on every screen. None has done so yet.'}
+    </p>
+    <label class="checkable">
+      <input
+        type="checkbox"
+        checked={isByName}
+        onchange={({ currentTarget }) => onByName(currentTarget.checked)}
+      />From the next question on, save answers by name, and tell everybody
+    </label>
+    <button
+      type="button"
+      disabled={announced === 0}
+      onclick={() => saveTable(session, results, 'person')}
+    >
+      Save by person (CSV)
+    </button>
+  </section>
+  <section class="stack">
+    <h3>The workshop’s file</h3>
+    <p class="soft" role="status">
+      {saving.text ||
+        'One web page with the questions, the votes and what happened. It opens without a server, and does not say who answered what.'}
+    </p>
+    <button type="button" disabled={records.length === 0} onclick={saveFile}>
+      {saving.isBusy ? 'Cancel' : 'Save the workshop'}
+    </button>
+  </section>
+</Sheet>
+
+<style>
+  button {
+    justify-self: start;
+    align-self: start;
+  }
+
+  input {
+    flex: none;
+  }
+</style>

@@ -1,0 +1,71 @@
+/** The results of a workshop as tables for a spreadsheet. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { Ballots } from '#features/workshop/lessons/votes/ballots.ts';
+import type { LessonRecord, Poll } from '#features/workshop/lessons/messages.ts';
+
+type Cell = string | number;
+
+/**
+ * Where a spreadsheet could take a text for a formula. In many languages Excel splits a line at semicolons, whatever
+ * the quotes say, so a cell can also begin inside a text.
+ */
+const formulaStart = /(?<=^|[;\t\r\n])(?=[\s"\p{Cf}]*[=+\-@＝＋－＠])/gu;
+
+const written = (cell: Cell): string =>
+  typeof cell === 'number'
+    ? String(cell)
+    : `"${cell.replace(formulaStart, "'").replaceAll('"', '""')}"`;
+
+/** By RFC 4180. The byte order mark tells Excel that it is UTF-8. */
+const csvOf = (rows: readonly (readonly Cell[])[]): string =>
+  `\uFEFF${rows.map((row) => `${row.map(written).join(',')}\r\n`).join('')}`;
+
+/** All questions in the order in which they were asked. `number` begins at 1, and is the same in both tables. */
+export const questionsOf = (
+  records: readonly LessonRecord[],
+): readonly (Poll & { readonly lesson: string; readonly number: number })[] =>
+  records
+    .flatMap(({ title, polls }) => polls.map((poll) => ({ ...poll, lesson: title })))
+    .map((poll, i) => ({ ...poll, number: i + 1 }));
+
+/** One row for each answer to each question. */
+export function byQuestion(records: readonly LessonRecord[]): string {
+  const rows = questionsOf(records).flatMap(({ number, lesson, text: question, answers, right }) =>
+    answers.map(({ text, count, before }, i) => {
+      const isRight = i === right ? 'yes' : 'no';
+      const votes = before === null ? [count, ''] : [before, count];
+      return [number, lesson, question, text, right === null ? '' : isRight, ...votes];
+    }),
+  );
+  const head = ['Number', 'Lesson', 'Question', 'Answer', 'Right', 'Votes', 'Votes asked again'];
+  return csvOf([head, ...rows]);
+}
+
+/**
+ * One row for each person, and one column for each round. It has only the questions that announced it, also in the
+ * number of right answers, and only the people who answered one of those.
+ */
+export function byPerson(
+  records: readonly LessonRecord[],
+  ballots: Ballots,
+  nameOf: (id: MemberId) => string,
+): string {
+  const announced = questionsOf(records).filter(({ isByName }) => isByName);
+  const rounds = announced.flatMap(({ number, text, turns, answers }) =>
+    turns.map((turn, i) => ({
+      title: `${number}. ${text}${i > 0 ? ' (asked again)' : ''}`,
+      answerOf: (id: MemberId) => answers[ballots.answersIn(turn).get(id) ?? -1]?.text,
+    })),
+  );
+  const scores = ballots.scores(announced);
+  const rows = [...ballots.names.keys()]
+    .filter((id) => rounds.some(({ answerOf }) => answerOf(id) !== undefined))
+    .map((id) => ({ id, name: nameOf(id) }))
+    .sort((a, b) => a.name.localeCompare(b.name))
+    .map(({ id, name }) => [
+      name,
+      scores.get(id) ?? 0,
+      ...rounds.map(({ answerOf }) => answerOf(id) ?? ''),
+    ]);
+  return csvOf([['Name', 'Right answers', ...rounds.map(({ title }) => title)], ...rows]);
+}

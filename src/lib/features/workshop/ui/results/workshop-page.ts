@@ -1,0 +1,100 @@
+/**
+ * The file that people take home: a web page with what was asked, predicted and seen. It loads nothing, and says of
+ * nobody what they have answered. Inside it is the recorded run: see saved-run/workshop-file.ts.
+ */
+import { lessonNamed } from '#features/workshop/lessons/content/index.ts';
+import type { LessonRecord, Poll } from '#features/workshop/lessons/messages.ts';
+import type { RealCase } from '#features/workshop/lessons/real-case.ts';
+import type { Scene } from '#runtime/hall/scene.ts';
+import { runElements } from '#ui/screens/saved-run/workshop-file.ts';
+
+/** The scenes of the records, each as one `figure`, and their styles. */
+export interface Pictures {
+  readonly html: ReadonlyMap<Scene, string>;
+  readonly styles: string;
+}
+
+const escaped = (text: string): string =>
+  text.replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
+
+/** An element with a foreign text in any language; nothing if that is empty. */
+const element = (tag: string, text: string): string =>
+  text && `<${tag} dir="auto">${escaped(text)}</${tag}>`;
+
+const styles = `body{background:Canvas;color:CanvasText;font:1rem/1.5 system-ui;max-width:52rem;margin:auto;padding:1rem;overflow-wrap:anywhere}
+main>section>h2{margin-top:2.5em;border-top:1px solid;padding-top:1em}main h3{font-size:1em}
+figure{display:flex;margin:.5em 0 1.5em;padding:.8em;border-radius:.5em;background:var(--surface);overflow-wrap:normal}
+.votes{width:100%;border-collapse:collapse;table-layout:fixed}
+.votes :is(th,td){padding:.3em .8em .3em 0;text-align:start;font:inherit}
+.votes .bar{height:.7em;background:#8883}.votes .bar div{height:100%;background:currentColor}`;
+
+function barsOf({ answers, right, turns }: Poll): string {
+  const rounds = [
+    ...(turns.length > 1 ? [answers.map(({ before }) => before ?? 0)] : []),
+    answers.map(({ count }) => count),
+  ];
+  const bar = (counts: readonly number[], answer: number): string => {
+    const count = counts[answer] ?? 0;
+    const percent = Math.round((100 * count) / (counts.reduce((a, b) => a + b, 0) || 1));
+    return `<td>${count} (${percent} %)<div class="bar"><div style="width:${percent}%"></div></div>`;
+  };
+  const rows = answers.map(({ text }, i) => {
+    const bars = rounds.map((counts) => bar(counts, i)).join('');
+    return i === right
+      ? `<tr><th scope="row"><b>${element('span', text)} (right)</b>${bars}`
+      : `<tr><th scope="row">${element('span', text)}${bars}`;
+  });
+  const heads = ['Answer', ...(rounds.length > 1 ? ['First vote', 'Second vote'] : ['Votes'])];
+  const head = heads.map((title) => `<th scope="col"><small>${title}</small>`).join('');
+  return `<table class="votes"><tr>${head}${rows.join('')}</table>`;
+}
+
+function realCaseOf({ text, model, sources }: RealCase): string {
+  const links = sources.map(
+    ({ title, href }) => `<li><a href="${escaped(href)}">${escaped(title)}</a>`,
+  );
+  return `<h3>The real case</h3>${element('p', text)}<h3>Where our model differs</h3>${element('p', model)}<ul>${links.join('')}</ul>`;
+}
+
+function sectionOf(
+  { lesson, title, verdict, polls, results }: LessonRecord,
+  site: string | null,
+  pictures: Pictures,
+): string {
+  const questions = polls.map(
+    (poll) =>
+      element('p', poll.given) + element('h3', poll.text) + barsOf(poll) + element('p', poll.why),
+  );
+  const moments = results.map(({ text, source, at, scene }) => {
+    const link =
+      site &&
+      `<a target="_blank" rel="opener" href="${escaped(site)}#/moment/${at}">Watch this moment</a>`;
+    const picture = scene && pictures.html.get(scene);
+    return `<li>${element('span', text)} ${element('small', source)} ${link ?? ''}${picture ?? ''}`;
+  });
+  const happened = moments.length > 0 ? `<h3>What happened</h3><ol>${moments.join('')}</ol>` : '';
+  const realCase = lessonNamed(lesson)?.realCase;
+  return `<section>${element('h2', title)}${questions.join('')}${happened}<p>${element('b', verdict)}</p>${realCase ? realCaseOf(realCase) : ''}</section>`;
+}
+
+/**
+ * @param records with names
+ * @param site the address of Synod, without a hash
+ * @param run a saved run; `null` if the room was not recorded
+ */
+export function workshopPage(
+  records: readonly LessonRecord[],
+  site: string,
+  run: Uint8Array | null,
+  pictures: Pictures,
+): string {
+  const note = run
+    ? 'You can read this file without a network. It also contains the recorded run. If its links no longer work, drop it on the page “Rooms” of any Synod.'
+    : 'You can read this file without a network. The room was not recorded.';
+  return `<!doctype html><html lang="en"><meta charset="utf-8"><title>Our Synod workshop</title>
+<meta name="viewport" content="width=device-width"><meta name="color-scheme" content="light dark">
+<style>${styles}${pictures.styles}</style>
+<main><h1>Our Synod workshop</h1><p>${note}
+${records.map((record) => sectionOf(record, run && site, pictures)).join('\n')}</main>
+${runElements(run)}</html>`;
+}

@@ -1,5 +1,0 @@
-/** A worker that tries a saved run before the page plays it. */
-import { serveInWorker } from '#lib/budget/supervisor.ts';
-import { replayJob } from './jobs.ts';
-
-serveInWorker(replayJob);

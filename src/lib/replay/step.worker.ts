@@ -1,5 +1,0 @@
-/** A worker that plays a recording up to one step. */
-import { serveInWorker } from '#lib/budget/supervisor.ts';
-import { stepJob } from './jobs.ts';
-
-serveInWorker(stepJob);

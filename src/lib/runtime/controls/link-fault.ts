@@ -1,0 +1,49 @@
+/** The faults of one link. The mesh, the reports between tabs, lessons and screens all use this one shape. */
+import * as v from 'valibot';
+import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+
+/** A cut `in` acts on what arrives from `peer`. All other faults act on what is sent to it. */
+export const linkFaultSchema = v.strictObject({
+  peer: replicaIdSchema,
+  cut: v.nullable(v.picklist(['both', 'out', 'in'])),
+  /** Added to every delivery. */
+  delayMs: integerSchema,
+  /** A random extra delay of up to this much. */
+  jitterMs: integerSchema,
+  /** Per mille: how many of 1,000 messages are lost. */
+  loss: integerSchema,
+  /** Per mille: how many get a copy, which has a delay of its own. */
+  duplicate: integerSchema,
+  /** Per mille: how many are held for a moment, while later ones overtake them. */
+  reorder: integerSchema,
+});
+export type LinkFault = Readonly<v.InferOutput<typeof linkFaultSchema>>;
+
+/** A link to `peer` without faults. */
+export function noFault(peer: MemberId): LinkFault {
+  return { peer, cut: null, delayMs: 0, jitterMs: 0, loss: 0, duplicate: 0, reorder: 0 };
+}
+
+/** The faults of the link to `peer` that change. */
+export type LinkChange = Pick<LinkFault, 'peer'> & Partial<LinkFault>;
+
+/** The faults of a link after `change`. `faults` has those of each link that had any before. */
+export function faultAfter(faults: readonly LinkFault[], change: LinkChange): LinkFault {
+  const before = faults.find(({ peer }) => peer === change.peer) ?? noFault(change.peer);
+  return { ...before, ...change };
+}
+
+/** Whether the link drops everything that is sent (`out`), or everything that arrives (`in`). */
+export function cuts({ cut }: Pick<LinkFault, 'cut'>, direction: 'out' | 'in'): boolean {
+  return cut === 'both' || cut === direction;
+}
+
+/** Whether the link delays, loses, duplicates or reorders messages. A cut does not count. */
+export function isDisturbed({ delayMs, jitterMs, loss, duplicate, reorder }: LinkFault): boolean {
+  return delayMs + jitterMs + loss + duplicate + reorder > 0;
+}
+
+export function isFaulty(fault: LinkFault): boolean {
+  return fault.cut !== null || isDisturbed(fault);
+}

@@ -1,0 +1,131 @@
+/**
+ * The host's frames for the whole hall. A new state goes out at once, and what changes every second goes in a small
+ * frame of its own. It stays below the server's budget, since the server would otherwise stop reading this tab.
+ */
+import { isSame } from '#protocols/shared/kit/same.ts';
+import { relayHeaderBytes, signalingLimits } from '#signaling/rules/messages.ts';
+import { createBucket, rates, spend, spendTokens, type Bucket } from '#signaling/rules/rate.ts';
+import type { Sign } from '#runtime/host/crypto/ed25519.ts';
+import { encodeJson } from '#runtime/host/wire.ts';
+import type { Clock } from '#runtime/tab/clock.ts';
+import type { HallState, ToHall } from './messages.ts';
+import { newHallKey, resignedRank, sealBroadcast, type HallTicket } from './seal.ts';
+import { beatMs, hostRows } from './table.ts';
+
+type Frame = Uint8Array<ArrayBuffer>;
+
+/** Half of what the server allows. */
+const byteRate = {
+  burst: rates.bytesToEachGuest.burst / 2,
+  perSecond: rates.bytesToEachGuest.perSecond / 2,
+};
+/** What a seal adds, with room to spare. */
+const sealBytes = 128;
+const packedBytesMax = signalingLimits.messageBytesMax - relayHeaderBytes - sealBytes;
+/** The picture of the running cluster is sent at most this often, in ms. */
+const clusterEveryMs = 1_000;
+/** Outside lessons, each person adds this to that pause: the hall shares its Wi-Fi with the seats. */
+const clusterMsPerPerson = 10;
+
+export interface BroadcasterOptions {
+  readonly clock: Pick<Clock, 'now'>;
+  readonly sign: Sign;
+  readonly send: (frame: Frame) => void;
+}
+
+/** `state` without what a `progress` updates, and without its live pictures. */
+function coreOf({ view, ...state }: HallState): unknown {
+  const { lesson } = view;
+  const isLive = ['setup', 'act', 'watch'].includes(lesson?.phase ?? '');
+  const core = lesson && { ...lesson, progress: null, ...(isLive && { scene: null }) };
+  return { ...state, people: 0, cluster: null, view: { ...view, lesson: core } };
+}
+
+function picturesOf({ view: { lesson }, cluster }: HallState): unknown {
+  return [cluster, lesson && { ...lesson, progress: null }];
+}
+
+const progressOf = ({ view, people }: HallState) => ({
+  people,
+  progress: view.lesson?.progress ?? null,
+});
+
+/** One hall key, and all that is sent with it. A new key needs a new broadcaster. */
+export class Broadcaster {
+  readonly #options: BroadcasterOptions;
+  readonly #key = newHallKey();
+  readonly #states: Bucket;
+  readonly #bytes: Bucket;
+  #count = 0;
+  #last: { readonly state: HallState; readonly count: number; readonly at: number } | null = null;
+  #lastFrame: Frame | null = null;
+  #said = { progress: null as unknown, rank: -1, at: -Infinity };
+  #paidAt = -Infinity;
+  /** Frames leave in the order of their counts, although signing takes time. */
+  #sending: Promise<void> = Promise.resolve();
+
+  constructor(options: BroadcasterOptions) {
+    this.#options = options;
+    this.#states = createBucket(hostRows.state.rate, options.clock.now());
+    this.#bytes = createBucket(byteRate, options.clock.now());
+  }
+
+  get ticket(): HallTicket {
+    return { key: this.#key, since: this.#last?.count ?? 0 };
+  }
+
+  /** Calls `send` with the frame of the newest state, as soon as it is signed. */
+  repeat(send: (frame: Frame) => void): void {
+    void this.#sending.then(() => this.#lastFrame && send(this.#lastFrame));
+  }
+
+  /** Sends what is due. To be called at each change, and several times a second. */
+  update(state: HallState, rank: number): void {
+    const now = this.#options.clock.now();
+    if (this.#isDue(state, now) && spendTokens(this.#states, hostRows.state.rate, now)) {
+      this.#send(state, rank);
+      this.#last = { state, count: this.#count, at: now };
+    } else if (this.#last && isSame(coreOf(state), coreOf(this.#last.state))) {
+      const progress = progressOf(state);
+      const isNews = rank !== this.#said.rank || !isSame(progress, this.#said.progress);
+      const pauseMs = isNews ? 1_000 / hostRows.progress.rate.perSecond : beatMs;
+      if (now - this.#said.at < pauseMs) return;
+      this.#send({ type: 'progress', state: this.#last.count, ...progress }, rank);
+    } else return;
+    this.#said = { progress: progressOf(state), rank, at: now };
+  }
+
+  /** Tells the hall to follow any other host. */
+  resign(): void {
+    const last = this.#last;
+    if (!last) return;
+    this.#send({ type: 'progress', state: last.count, ...progressOf(last.state) }, resignedRank);
+  }
+
+  #isDue(state: HallState, now: number): boolean {
+    const last = this.#last;
+    if (!last) return true;
+    if (now < this.#paidAt) return false;
+    if (!isSame(coreOf(state), coreOf(last.state))) return true;
+    // Pictures leave half of the budget to the next question.
+    const mayDraw =
+      spend(this.#bytes, byteRate, now, 0) === 0 && this.#bytes.tokens > byteRate.burst / 2;
+    const crowdMs = state.view.lesson ? 0 : state.people * clusterMsPerPerson;
+    const isOld = now - last.at >= clusterEveryMs + crowdMs;
+    return mayDraw && isOld && !isSame(picturesOf(state), picturesOf(last.state));
+  }
+
+  #send(message: ToHall, rank: number): void {
+    const { clock, sign, send } = this.#options;
+    const plain = encodeJson(message);
+    const head = { key: this.#key, rank, count: ++this.#count };
+    if (plain.length > packedBytesMax)
+      return console.error(`The hall cannot get a state of ${plain.length} bytes.`);
+    this.#paidAt = clock.now() + spend(this.#bytes, byteRate, clock.now(), plain.length);
+    this.#sending = this.#sending.then(async () => {
+      const frame = await sealBroadcast(plain, head, sign);
+      if (message.type === 'state') this.#lastFrame = frame;
+      send(frame);
+    });
+  }
+}

@@ -1,0 +1,329 @@
+/**
+ * One guest in a hall: what its screen shows, and what its person can do. It needs only a line to the server, so a
+ * script can be a guest too.
+ */
+import * as v from 'valibot';
+import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import { delegationSchema, type RoomName } from '#signaling/rules/authority.ts';
+import {
+  voteSchema,
+  type HallView,
+  type OwnVotes,
+  type Vote,
+} from '#features/workshop/lessons/public-view.ts';
+import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
+import { HostLine } from './host-line.ts';
+import type { HallIdentity, HallLine, HallLineEvent, HallStore } from './line.ts';
+import {
+  hallPutSchema,
+  type HallCluster,
+  type HallLoss,
+  type HallOwn,
+  type HallPut,
+  type HallWriteOutcome,
+  type HallWriting,
+  type ToHall,
+} from './messages.ts';
+import type { Cryptography } from '#runtime/host/crypto/cryptography.ts';
+
+export interface HallGuestOptions {
+  /** It must not have entered yet: the guest learns its room from `inHall`. */
+  readonly line: HallLine;
+  readonly identity: HallIdentity;
+  readonly crypto: Cryptography;
+  readonly clock: Clock;
+  /** Keeps the vote and the hand through a reload. */
+  readonly store?: HallStore;
+  /** A screen that only watches. The host counts it neither as a person nor as a voter. */
+  readonly isWatching?: boolean;
+}
+
+export interface HallWrite extends HallPut {
+  readonly id: number;
+  readonly outcome: HallWriteOutcome;
+  /** Only if it was overwritten unseen: the `id` of its loss. The words stay in the cluster, where they can be hidden. */
+  readonly lossId?: string;
+}
+
+export interface HallGuestState {
+  /** If not, the rest is what the host said last. */
+  readonly isHostHeard: boolean;
+  /** Both as all screens show them; empty until the host has said them. */
+  readonly hostName: string;
+  readonly name: string;
+  /** In the hall, with this guest. */
+  readonly people: number;
+  /** Whether big screens show an empty page. */
+  readonly isBlank: boolean;
+  readonly view: HallView;
+  /** `null` if none runs, or while a lesson has its own picture. */
+  readonly cluster: HallCluster | null;
+  /** The vote that the conductor has counted, and the score. */
+  readonly own: OwnVotes;
+  /** The last vote of this guest. It is counted once `own.vote` is the same. */
+  readonly sent: Vote | null;
+  readonly isHandRaised: boolean;
+  readonly writing: HallWriting;
+  /** When the quota allows the next write, by the clock of the options. */
+  readonly writeAt: number;
+  /** The last few, the newest first. */
+  readonly writes: readonly HallWrite[];
+}
+
+const firstState: HallGuestState = {
+  isHostHeard: false,
+  hostName: '',
+  name: '',
+  people: 0,
+  isBlank: false,
+  view: { lesson: null, summary: null },
+  cluster: null,
+  own: { vote: null, score: null },
+  sent: null,
+  isHandRaised: false,
+  writing: 'no cluster',
+  writeAt: 0,
+  writes: [],
+};
+
+const keptSchema = v.strictObject({
+  sent: v.nullable(voteSchema),
+  hand: v.nullable(integerSchema),
+  delegation: v.nullable(delegationSchema),
+});
+
+/** All in ms. */
+const lookMs = 500;
+/** How often a guest asks while its vote is not counted or its write has no outcome, and how often otherwise. */
+const askAgainMs = 2_000;
+const refreshMs = 30_000;
+/** A write that the host has not acknowledged by then may have been lost, or its answer. */
+const writeMsMax = 35_000;
+const writesMax = 5;
+/** Presses that come faster are sent as one, so that a nervous thumb stays within the table. */
+const statusRate = { burst: 10, everyMs: 600 };
+
+export class HallGuest {
+  readonly #options: HallGuestOptions;
+  readonly #listeners = new Set<() => void>();
+  readonly #stops: (() => void)[];
+  #state = firstState;
+  #room: RoomName | null = null;
+  #host: HostLine | null = null;
+  #timer: TimerHandle | null = null;
+  #status = { isDue: true, sentAt: -Infinity, paidUntil: -Infinity };
+  #wroteAt = -Infinity;
+  /** As in `status`. */
+  #hand: number | null = null;
+  /** It waits for a host. */
+  #pairingCode: string | null = null;
+  #stored = '';
+  /** The id of each loss that the host has named last. */
+  #lossIds: ReadonlySet<string> = new Set();
+
+  constructor(options: HallGuestOptions) {
+    this.#options = options;
+    this.#stops = [
+      options.line.on((event) => this.#onLine(event)),
+      options.line.onHallFrame((from, frame) => this.#host?.onFrame(from, frame)),
+    ];
+  }
+
+  /** It stays the same object until something changes. */
+  get state(): HallGuestState {
+    return this.#state;
+  }
+
+  /** Returns a function that stops listening. */
+  onChange(changed: () => void): () => void {
+    this.#listeners.add(changed);
+    return () => this.#listeners.delete(changed);
+  }
+
+  /** Repeats the vote until it is counted, or until its question is over. `turn`: that of the question. */
+  vote(vote: Vote): void {
+    this.#change({ sent: vote });
+    this.#sendStatus();
+  }
+
+  raiseHand(isHandRaised: boolean): void {
+    this.#hand = isHandRaised ? (this.#hand ?? this.#options.clock.wallClock()) : null;
+    this.#change({});
+    this.#sendStatus();
+  }
+
+  /**
+   * Sends a put, once. Its outcome appears in `state.writes`. Returns `false`, and sends nothing, if the put is outside
+   * `hallLimits`, if the last one still waits, or if there is no host.
+   */
+  write({ key, value }: HallPut): boolean {
+    const { writes, writeAt, isHostHeard } = this.#state;
+    const put = { key, value };
+    const id = Math.max(this.#options.clock.wallClock(), (writes[0]?.id ?? 0) + 1);
+    if (!isHostHeard || this.#isWriting || !v.is(hallPutSchema, put)) return false;
+    this.#wroteAt = this.#options.clock.now();
+    // The host would refuse it too, and would take many such presses for a flood.
+    const isEarly = this.#wroteAt < writeAt;
+    if (!isEarly && !this.#host?.send({ type: 'write', id, put })) return false;
+    const outcome = isEarly
+      ? ({ type: 'refused', why: 'quota' } as const)
+      : ({ type: 'waiting' } as const);
+    const write: HallWrite = { ...put, id, outcome };
+    this.#change({ writes: [write, ...writes].slice(0, writesMax) });
+    return true;
+  }
+
+  /** Sends the code on the founder's screen. If it is right, an order makes this device a member. */
+  askPairing(code: string): void {
+    this.#pairingCode = code;
+    this.#look();
+  }
+
+  close(): void {
+    for (const stop of this.#stops) stop();
+    if (this.#timer !== null) this.#options.clock.clear(this.#timer);
+    this.#host = null;
+    this.#listeners.clear();
+  }
+
+  get #isWriting(): boolean {
+    return this.#state.writes[0]?.outcome.type === 'waiting';
+  }
+
+  /** A vote for a question that is over is not sent: it could count for the wrong one. */
+  get #openVote(): Vote | null {
+    const { sent, view } = this.#state;
+    return sent && view.lesson?.phase === 'ask' && sent.turn === view.lesson.question?.turn
+      ? sent
+      : null;
+  }
+
+  #onLine(event: HallLineEvent): void {
+    if (event.type !== 'inHall') return;
+    const host = this.#host ?? this.#begin({ code: event.code, founder: event.founder });
+    if (event.delegation) host.hearOf(event.delegation);
+    this.#sendStatus();
+  }
+
+  #begin(room: RoomName): HostLine {
+    const host = new HostLine({
+      ...this.#options,
+      room,
+      heard: (message) => this.#onMessage(message),
+      wantsStatus: () => this.#sendStatus(),
+    });
+    this.#host = host;
+    void this.#load(room, host);
+    return host;
+  }
+
+  async #load(room: RoomName, host: HostLine): Promise<void> {
+    const record = await this.#options.store?.get(recordKey(room));
+    const kept = v.safeParse(keptSchema, record?.value);
+    this.#room = room;
+    if (!kept.success) return;
+    const { sent, hand, delegation } = kept.output;
+    this.#hand ??= hand;
+    if (delegation) host.hearOf(delegation);
+    this.#change({ sent: this.#state.sent ?? sent });
+    this.#sendStatus();
+  }
+
+  #onMessage(message: ToHall | HallOwn): void {
+    if (message.type === 'own') return this.#onOwn(message);
+    const { people } = message;
+    if (message.type === 'state') {
+      const { hostName, isBlank, writing, view, cluster } = message;
+      const writes = cluster ? this.#withLosses(cluster.losses) : this.#state.writes;
+      return this.#change({ hostName, isBlank, writing, view, cluster, people, writes });
+    }
+    const { view } = this.#state;
+    const { progress } = message;
+    const lesson = view.lesson && progress && { ...view.lesson, progress };
+    this.#change({ people, view: lesson ? { ...view, lesson } : view });
+  }
+
+  /** A loss that was known before a write was sent is not that write's. */
+  #withLosses(losses: readonly HallLoss[]): readonly HallWrite[] {
+    const fresh = losses.filter(({ id }) => !this.#lossIds.has(id));
+    this.#lossIds = new Set(losses.map(({ id }) => id));
+    return this.#state.writes.map((write) => {
+      const loss = fresh.find((one) => isLossOf(write, one));
+      return loss ? { ...write, lossId: loss.id } : write;
+    });
+  }
+
+  #onOwn({ name, votes, loweredHand, write, writeInMs }: HallOwn): void {
+    if (loweredHand === this.#hand) this.#hand = null;
+    const { own, writes, writeAt } = this.#state;
+    const now = this.#options.clock.now();
+    this.#change({
+      name,
+      own: votes ?? own,
+      writeAt: writeInMs > 0 ? now + writeInMs : Math.min(writeAt, now),
+      writes: writes.map((one) => (one.id === write?.id ? { ...one, ...write } : one)),
+    });
+  }
+
+  #sendStatus(): void {
+    this.#status.isDue = true;
+    this.#look();
+  }
+
+  #look(): void {
+    const { clock } = this.#options;
+    const host = this.#host;
+    if (!host) return;
+    if (this.#timer !== null) clock.clear(this.#timer);
+    this.#timer = clock.setTimeout(() => this.#look(), lookMs);
+    host.look();
+    this.#sendStatusIfDue(host, clock.now());
+    const code = this.#pairingCode;
+    if (code && !this.#status.isDue && host.send({ type: 'pair', code })) this.#pairingCode = null;
+    const [last, ...earlier] = this.#state.writes;
+    const isLost = last && this.#isWriting && clock.now() - this.#wroteAt > writeMsMax;
+    this.#change(isLost ? { writes: [{ ...last, outcome: { type: 'unknown' } }, ...earlier] } : {});
+  }
+
+  #sendStatusIfDue(host: HostLine, now: number): void {
+    const { isDue, sentAt, paidUntil } = this.#status;
+    const { own } = this.#state;
+    const vote = this.#openVote;
+    const isWaiting = this.#isWriting || (vote !== null && !isSame(vote, own.vote));
+    if (!isDue && now - sentAt < (isWaiting ? askAgainMs : refreshMs)) return;
+    if (paidUntil - now > statusRate.burst * statusRate.everyMs) return;
+    const { isWatching = false } = this.#options;
+    if (!host.send({ type: 'status', state: host.stateCount, vote, hand: this.#hand, isWatching }))
+      return;
+    const paid = Math.max(paidUntil, now) + statusRate.everyMs;
+    this.#status = { isDue: false, sentAt: now, paidUntil: paid };
+  }
+
+  #change(news: Partial<HallGuestState>): void {
+    const isHostHeard = this.#options.line.connected && (this.#host?.isHostHeard ?? false);
+    const state = { ...this.#state, ...news, isHostHeard, isHandRaised: this.#hand !== null };
+    if (isSame(state, this.#state)) return;
+    this.#state = state;
+    this.#store();
+    for (const changed of this.#listeners) changed();
+  }
+
+  /** Not before the earlier record is read. */
+  #store(): void {
+    const { sent } = this.#state;
+    const kept = { sent, hand: this.#hand, delegation: this.#host?.delegation ?? null };
+    const text = JSON.stringify(kept);
+    if (!this.#room || text === this.#stored) return;
+    this.#stored = text;
+    void this.#options.store?.put(recordKey(this.#room), kept);
+  }
+}
+
+const isLossOf = ({ key, value, outcome }: HallWrite, loss: HallLoss): boolean =>
+  outcome.type !== 'refused' && isShownAs(key, loss.key) && isShownAs(value, loss.value);
+
+const isShownAs = (whole: string, shown: string): boolean =>
+  shown.endsWith('…') ? whole.startsWith(shown.slice(0, -1)) : whole === shown;
+
+const recordKey = ({ code }: RoomName): string => `hall-guest/${code}`;

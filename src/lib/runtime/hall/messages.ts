@@ -1,0 +1,150 @@
+/** What the host and the guests of a hall tell each other. Each message has a row in table.ts. */
+import * as v from 'valibot';
+import { integerSchema, resultSchema } from '#protocols/shared/contract/client.ts';
+import { wellFormed } from '#protocols/shared/contract/commands.ts';
+import { textSchema, type Frozen } from '#protocols/shared/contract/summary.ts';
+import { delegationSchema } from '#signaling/rules/authority.ts';
+import { codeSchema } from '#signaling/rules/messages.ts';
+import { progressSchema } from '#features/workshop/lessons/messages.ts';
+import {
+  hallViewSchema,
+  ownVotesSchema,
+  voteSchema,
+} from '#features/workshop/lessons/public-view.ts';
+import { sceneSchema } from './scene.ts';
+
+export const hallLimits = {
+  /** Of what a guest writes, in UTF-16 code units. */
+  keyCharactersMax: 24,
+  valueCharactersMax: 80,
+  /** The store's entries that the hall sees, and the characters of each key and value. */
+  entriesMax: 12,
+  shownCharactersMax: 100,
+  /** The lost writes that the hall hears of, and the characters that say what each lost to. */
+  lossesMax: 12,
+  winnerCharactersMax: 400,
+} as const;
+
+type Of<S extends v.GenericSchema> = Frozen<v.InferOutput<S>>;
+
+const shownName = textSchema(200);
+const shownText = textSchema(hallLimits.shownCharactersMax);
+
+// From a guest.
+
+export const hallPutSchema = v.strictObject({
+  key: v.pipe(v.string(), v.minLength(1), v.maxLength(hallLimits.keyCharactersMax), wellFormed),
+  value: v.pipe(v.string(), v.maxLength(hallLimits.valueCharactersMax), wellFormed),
+});
+export type HallPut = Of<typeof hallPutSchema>;
+
+/** The host answers each of them with `own`. */
+export const fromGuestSchema = v.variant('type', [
+  /** All that the guest wants the host to know, so that a new host needs nothing else. */
+  v.strictObject({
+    type: v.literal('status'),
+    /** The number of the newest state that it has from this host; 0: none. */
+    state: integerSchema,
+    vote: v.nullable(voteSchema),
+    /** A number that is new each time the guest raises its hand; `null`: the hand is down. */
+    hand: v.nullable(integerSchema),
+    /** A screen that only watches is no person, and has no vote. */
+    isWatching: v.boolean(),
+  }),
+  v.strictObject({ type: v.literal('write'), id: integerSchema, put: hallPutSchema }),
+  /** The code on the founder's screen. A device must be a member to become a deputy. */
+  v.strictObject({ type: v.literal('pair'), code: codeSchema }),
+]);
+export type FromGuest = Of<typeof fromGuestSchema>;
+
+// From the host to one guest.
+
+/** `open`, or why the hall cannot write now. During a `lesson`, writes would falsify its result. */
+const writingSchema = v.picklist(['open', 'no cluster', 'lesson', 'frozen']);
+export type HallWriting = Of<typeof writingSchema>;
+
+const outcomeSchema = v.variant('type', [
+  v.strictObject({ type: v.literal('waiting') }),
+  /** The cluster's own answer, and the write's place in its log. */
+  v.strictObject({ type: v.literal('answered'), index: integerSchema, result: resultSchema }),
+  /** It was not sent to the cluster. `quota`: the guest's own is used up. `busy`: too many others wait. */
+  v.strictObject({
+    type: v.literal('refused'),
+    why: v.picklist(['no cluster', 'lesson', 'frozen', 'quota', 'busy']),
+  }),
+  /** No answer came. The write may have executed, or may still execute. */
+  v.strictObject({ type: v.literal('unknown') }),
+]);
+export type HallWriteOutcome = Of<typeof outcomeSchema>;
+
+/** All that the host has to say to this guest alone. */
+export const ownSchema = v.strictObject({
+  type: v.literal('own'),
+  /** As all screens show it. */
+  name: shownName,
+  /** `null`: this host has not been told them yet. */
+  votes: v.nullable(ownVotesSchema),
+  /** The last `hand` that the host has lowered. */
+  loweredHand: v.nullable(integerSchema),
+  /** The guest's last write. */
+  write: v.nullable(v.strictObject({ id: integerSchema, outcome: outcomeSchema })),
+  /** Until the guest may write again. */
+  writeInMs: integerSchema,
+});
+export type HallOwn = Of<typeof ownSchema>;
+
+// From the host to all.
+
+/** A put of the host's client that was overwritten unseen. Long texts end with `…`. */
+const lossSchema = v.strictObject({
+  key: shownText,
+  value: shownText,
+  /** It tells this loss from an earlier one of the same put. */
+  id: textSchema(40),
+  /** `Ana’s “pizza”` */
+  winner: textSchema(hallLimits.winnerCharactersMax),
+});
+export type HallLoss = Of<typeof lossSchema>;
+
+const clusterSchema = v.strictObject({
+  /** As people call it. */
+  protocol: textSchema(64),
+  /** With names. `null` while the host has no picture. */
+  scene: v.nullable(sceneSchema),
+  /** The newest first, as the facilitators allow them. */
+  entries: v.pipe(
+    v.array(v.strictTuple([shownText, shownText])),
+    v.maxLength(hallLimits.entriesMax),
+  ),
+  total: integerSchema,
+  /** Whether the cluster has no consensus. Then other replicas may hold other entries. */
+  isUnordered: v.boolean(),
+  /** The newest first. Each guest looks for its own. */
+  losses: v.pipe(v.array(lossSchema), v.maxLength(hallLimits.lossesMax)),
+});
+/** The running cluster, as the host's tab sees it. */
+export type HallCluster = Of<typeof clusterSchema>;
+
+export const toHallSchema = v.variant('type', [
+  v.strictObject({
+    type: v.literal('state'),
+    /** The host's own, so that a server alone cannot hide the withdrawal of a deputy. */
+    delegation: delegationSchema,
+    hostName: shownName,
+    isBlank: v.boolean(),
+    writing: writingSchema,
+    view: hallViewSchema,
+    cluster: v.nullable(clusterSchema),
+    people: integerSchema,
+  }),
+  /** What changes every second. It also shows that the host is still there. */
+  v.strictObject({
+    type: v.literal('progress'),
+    /** The number of the state that it updates. */
+    state: integerSchema,
+    people: integerSchema,
+    progress: v.nullable(progressSchema),
+  }),
+]);
+export type ToHall = Of<typeof toHallSchema>;
+export type HallState = Extract<ToHall, { type: 'state' }>;

@@ -1,0 +1,174 @@
+/** Signs and verifies the statements and requests of one epoch with Ed25519, in a tab. */
+import { ed25519 } from '@noble/curves/ed25519.js';
+import { bytesToHex, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
+import type { SignedRequest } from '#protocols/shared/contract/client.ts';
+import { ownerOf, type MemberId } from '#protocols/shared/contract/ids.ts';
+import { isAcceptableKey, memberIdOf } from '#protocols/shared/contract/keys.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import {
+  notYetSigned,
+  requestText,
+  shareText,
+  signedText,
+  type Signed,
+  type SigningDomain,
+  type Statement,
+} from '#protocols/shared/kit/signatures/signed.ts';
+import type { Cryptography } from './cryptography.ts';
+import type { Sign } from './ed25519.ts';
+import { RecentSignatures } from './recent-signatures.ts';
+import type { Aggregates, Eventually, Signer, Threshold, Verifier } from './signer.ts';
+
+export interface KeyHolder {
+  readonly self: MemberId;
+  readonly publicKey: Uint8Array;
+  readonly sign: Sign;
+  /** Only in protocols with signature shares. */
+  readonly share?: (text: string, body: Statement) => string;
+}
+
+/** @param secretKey the 32-byte seed of the Ed25519 key of `self` */
+export async function keyHolder(
+  self: MemberId,
+  secretKey: Uint8Array,
+  crypto: Pick<Cryptography, 'createSign'>,
+): Promise<KeyHolder> {
+  const sign = await crypto.createSign(secretKey);
+  return { self, publicKey: ed25519.getPublicKey(secretKey), sign };
+}
+
+/**
+ * @param verifier the same replica's. It learns the signatures made here, and need not verify them inside other
+ * statements.
+ */
+export function createEpochSigner(
+  holder: KeyHolder,
+  domain: SigningDomain,
+  verifier: EpochVerifier | null = null,
+): Signer {
+  const { self, publicKey, sign, share: shareOf } = holder;
+  const key = bytesToHex(publicKey);
+  const signatureOf = async (text: string) => bytesToHex(await sign(utf8ToBytes(text)));
+  return {
+    self,
+    sign: async (body, asked) => {
+      const share = asked === notYetSigned ? shareOf?.(shareText(domain, body), body) : asked;
+      const text = signedText(domain, body, share);
+      const signature = await signatureOf(text);
+      verifier?.remember({ key, signature, text });
+      const signed = { body, signer: self, signature };
+      return share === undefined ? signed : { ...signed, share };
+    },
+    signRequest: async (request) => {
+      return {
+        ...request,
+        proof: { key, signature: await signatureOf(requestText(domain, request)) },
+      };
+    },
+  };
+}
+
+interface Claim {
+  /** 64 hex digits. */
+  readonly key: string;
+  readonly signature: string;
+  readonly text: string;
+}
+
+/** A client's key. It may be missing from the roster, and may be new when a replica passes on the client's request. */
+interface ClientKey {
+  readonly owner: MemberId;
+  /** Whether a member may have this key. */
+  readonly acceptable: Promise<boolean>;
+}
+
+/** Verifies by the roster: all `keys` are acceptable, and each member's id derives from its key. */
+export class EpochVerifier implements Verifier {
+  declare readonly aggregates?: Aggregates;
+  declare readonly threshold?: Threshold;
+  readonly #domain: SigningDomain;
+  readonly #keys: ReadonlyMap<MemberId, string>;
+  readonly #crypto: Pick<Cryptography, 'verify' | 'inTurn'>;
+  readonly #statements = new RecentSignatures(limits.recentStatements);
+  readonly #requests = new RecentSignatures(limits.recentRequests);
+  /** By key. */
+  readonly #clientKeys = new Map<string, ClientKey>();
+
+  /** @param keys 64 hex digits each. */
+  constructor(
+    domain: SigningDomain,
+    keys: ReadonlyMap<MemberId, string>,
+    crypto: Pick<Cryptography, 'verify' | 'inTurn'>,
+    shares: Pick<Verifier, 'aggregates' | 'threshold'> = {},
+  ) {
+    Object.assign(this, shares);
+    this.#domain = domain;
+    this.#keys = keys;
+    this.#crypto = crypto;
+  }
+
+  verify({ body, signer, signature, share }: Signed): Eventually<boolean> {
+    const key = this.#keys.get(signer);
+    const text = key === undefined ? null : textOrNull(() => signedText(this.#domain, body, share));
+    if (key === undefined || text === null) return false;
+    if (this.#statements.has(key, signature, text)) return true;
+    return this.#check({ key, signature, text }, this.#statements);
+  }
+
+  /** Caches a statement that is known to be good. */
+  remember({ key, signature, text }: Claim): void {
+    this.#statements.add(key, signature, text);
+  }
+
+  verifyRequest(request: SignedRequest): Eventually<boolean> {
+    const { key, signature } = request.proof;
+    const text = textOrNull(() => requestText(this.#domain, request));
+    if (text === null || !isHex(key, 64)) return false;
+    if (this.#requests.has(key, signature, text)) return true;
+    const clientKey = this.#clientKeyOf(key, ownerOf(request.client));
+    return clientKey !== null && this.#checkRequest({ key, signature, text }, clientKey);
+  }
+
+  async #checkRequest(claim: Claim, { acceptable }: ClientKey): Promise<boolean> {
+    return (await acceptable) && this.#check(claim, this.#requests);
+  }
+
+  async #check(claim: Claim, recent: RecentSignatures): Promise<boolean> {
+    const { key, signature, text } = claim;
+    if (!isHex(signature, 128)) return false;
+    const good = await this.#crypto.verify(
+      hexToBytes(key),
+      utf8ToBytes(text),
+      hexToBytes(signature),
+    );
+    if (good) recent.add(key, signature, text);
+    return good;
+  }
+
+  /** `null` if the id of `owner` does not derive from `key`. */
+  #clientKeyOf(key: string, owner: MemberId): ClientKey | null {
+    const known = this.#clientKeys.get(key);
+    if (known) return known.owner === owner ? known : null;
+    if (memberIdOf(hexToBytes(key)) !== owner) return null;
+    const [oldest] = this.#clientKeys.keys();
+    const isFull = this.#clientKeys.size >= limits.clientKeysMax;
+    if (isFull && oldest !== undefined) this.#clientKeys.delete(oldest);
+    const acceptable = this.#crypto.inTurn(() => isAcceptableKey(hexToBytes(key)));
+    const clientKey = { owner, acceptable };
+    this.#clientKeys.set(key, clientKey);
+    return clientKey;
+  }
+}
+
+/** `null` for a value without a canonical text: nobody can have signed it. */
+function textOrNull(text: () => string): string | null {
+  try {
+    return text();
+  } catch {
+    return null;
+  }
+}
+
+function isHex(text: string, digits: number): boolean {
+  return text.length === digits && /^[0-9a-f]*$/.test(text);
+}

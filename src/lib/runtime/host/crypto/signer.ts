@@ -1,0 +1,55 @@
+/** The host's interface for signatures: Ed25519 in a tab, a cheap keyed hash in the simulator. */
+import type { ClientRequest, SignedRequest } from '#protocols/shared/contract/client.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { Aggregate, AggregateJob } from '#protocols/shared/kit/signatures/aggregate.ts';
+import type { KeyAnswer } from '#protocols/shared/contract/replica.ts';
+import type { Signed, Statement } from '#protocols/shared/kit/signatures/signed.ts';
+import type { ThresholdJob } from '#protocols/shared/kit/signatures/threshold.ts';
+
+/** A value at once in the simulator, a promise in a tab. */
+export type Eventually<T> = T | Promise<T>;
+
+/** Holds the key of one member, for one epoch of one room. */
+export interface Signer {
+  readonly self: MemberId;
+  /**
+   * Signs `body` as a statement of `self`. Nested statements must be signed already.
+   *
+   * @param share a signature share that the signature also covers. With `notYetSigned`, the signer makes the share.
+   */
+  sign<B extends Statement>(body: B, share?: string): Eventually<Signed<B>>;
+  signRequest(request: ClientRequest): Eventually<SignedRequest>;
+}
+
+/** Knows the keys of the epoch. Neither function throws or rejects, whatever it is given. */
+export interface Verifier {
+  /**
+   * Whether the named signer is a member of the epoch and signed this body. Verify each nested statement separately.
+   */
+  verify(statement: Signed): Eventually<boolean>;
+  /** Whether the member that runs the client signed this request with an acceptable key. */
+  verifyRequest(request: SignedRequest): Eventually<boolean>;
+  /** Absent if the protocol has no signature shares: every aggregate is then invalid. */
+  readonly aggregates?: Aggregates;
+  /** Absent if no keys were dealt. */
+  readonly threshold?: Threshold;
+}
+
+/** Knows the public threshold keys. */
+export interface Threshold {
+  answer(job: ThresholdJob): Eventually<KeyAnswer>;
+}
+
+/** Knows the keys for signature shares. */
+export interface Aggregates {
+  /** In the order of the roster. */
+  readonly voters: readonly MemberId[];
+  /** Whether exactly the named members signed this body together. */
+  verify(aggregate: Aggregate): Eventually<boolean>;
+  /** Runs a job that the core requests. */
+  answer(job: AggregateJob): Eventually<KeyAnswer>;
+}
+
+export function isPromise<T>(value: Eventually<T>): value is Promise<T> {
+  return value instanceof Promise;
+}

@@ -1,0 +1,212 @@
+/**
+ * Threshold keys on BLS12-381. A dealer shares each secret by a polynomial of degree f (Shamir), and publishes its
+ * coefficients as points (Feldman): so everybody can compute the public key of each seat. Shares are ordinary BLS
+ * signatures (Boldyreva, 2003). The dealer forgets the secrets, but nobody can check that.
+ */
+import { chacha20poly1305 } from '@noble/ciphers/chacha.js';
+import { bls12_381 } from '@noble/curves/bls12-381.js';
+import { ed25519, x25519 } from '@noble/curves/ed25519.js';
+import { hkdf } from '@noble/hashes/hkdf.js';
+import { sha256 } from '@noble/hashes/sha2.js';
+import {
+  bytesToHex,
+  concatBytes,
+  hexToBytes,
+  randomBytes,
+  utf8ToBytes,
+} from '@noble/hashes/utils.js';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import {
+  shareText,
+  type Signed,
+  type SigningDomain,
+  type Statement,
+} from '#protocols/shared/kit/signatures/signed.ts';
+import {
+  secretOf,
+  sharesNeeded,
+  type CiphertextLabel,
+  type Secret,
+} from '#protocols/shared/kit/signatures/threshold.ts';
+import { falseSharesAmong } from './aggregating.ts';
+import { BlsScheme, hashedForShare } from './bls.ts';
+import type { ThresholdScheme } from './threshold.ts';
+
+const { G1, G2, fields, pairing, utils } = bls12_381;
+const { Fr, Fp12 } = fields;
+type Key = InstanceType<typeof G2.Point>;
+
+/** What a genesis says about the threshold keys. All of it is public. */
+export interface Deal {
+  /** For each secret: the f + 1 coefficients of its polynomial as points of G2. The first is the cluster's key. */
+  readonly commitments: Readonly<Record<Secret, readonly string[]>>;
+  /** An X25519 key that the dealer has made for this deal alone. */
+  readonly dealerKey: string;
+  /** For each seat: its parts of both secrets, encrypted to its own key. */
+  readonly sealed: readonly string[];
+}
+
+const secrets = ['COIN', 'DECRYPT'] as const;
+const bySecret = <T>(make: (secret: Secret, i: number) => T): Record<Secret, T> => ({
+  COIN: make('COIN', 0),
+  DECRYPT: make('DECRYPT', 1),
+});
+/** The polynomial's value at 0 is the secret, so seats count from 1. */
+const xOf = (place: number): bigint => BigInt(place + 1);
+type RandomBytes = (length: number) => Uint8Array;
+/** 48 bytes give a scalar without a bias that matters. */
+const randomScalar = (random: RandomBytes): bigint =>
+  Fr.fromBytes(utils.randomSecretKey(random(48)));
+const keyDigits = 192;
+
+/** Each key encrypts one message, so the nonce is fixed. */
+function cipherOf(purpose: string, shared: Uint8Array) {
+  const key = hkdf(sha256, shared, undefined, utf8ToBytes(`synod/${purpose}/1`), 32);
+  return chacha20poly1305(key, new Uint8Array(12));
+}
+
+/** Noble throws on bytes that are no point, and on a ciphertext that does not open. */
+function orNull<T>(compute: () => T): T | null {
+  try {
+    return compute();
+  } catch {
+    return null;
+  }
+}
+
+/** @param publicKeys the Ed25519 keys of the seats, in the order of the roster */
+export function deal(publicKeys: readonly string[], random: RandomBytes = randomBytes) {
+  const length = sharesNeeded(publicKeys.length);
+  const polynomials = bySecret(() => Array.from({ length }, () => randomScalar(random)));
+  const dealer = x25519.keygen(random(32));
+  const sealed = publicKeys.map((hex, place) => {
+    const parts = secrets.map((secret) =>
+      Fr.toBytes(polynomials[secret].reduceRight((y, a) => Fr.add(Fr.mul(y, xOf(place)), a))),
+    );
+    const key = ed25519.utils.toMontgomery(hexToBytes(hex));
+    const shared = x25519.getSharedSecret(dealer.secretKey, key);
+    return bytesToHex(cipherOf(`deal/${place}`, shared).encrypt(concatBytes(...parts)));
+  });
+  const commitments = bySecret((secret) =>
+    polynomials[secret].map((a) => G2.Point.BASE.multiply(a).toHex()),
+  );
+  return { commitments, dealerKey: bytesToHex(dealer.publicKey), sealed } satisfies Deal;
+}
+
+const keyAt = (points: readonly Key[], place: number): Key =>
+  points.reduceRight((y, a) => y.multiplyUnsafe(xOf(place)).add(a));
+
+/** A slow replica is asked to repeat its shares. Computing each one again would make it slower still. */
+const sharesKeptMax = 1_024;
+
+/**
+ * Makes the shares of the seat at `place`. If its parts do not match the public keys, it throws, and the host halts:
+ * otherwise a lying dealer could have the seat convicted of false shares.
+ *
+ * @param seed the 32-byte seed of the seat's Ed25519 key
+ */
+export function dealtTo({ commitments, dealerKey, sealed }: Deal, place: number, seed: Uint8Array) {
+  const checked = orNull(() => {
+    const own = ed25519.utils.toMontgomerySecret(seed);
+    const shared = x25519.getSharedSecret(own, hexToBytes(dealerKey));
+    const bytes = cipherOf(`deal/${place}`, shared).decrypt(hexToBytes(sealed[place] ?? ''));
+    const parts = bySecret((_, i) => Fr.fromBytes(bytes.slice(i * Fr.BYTES, (i + 1) * Fr.BYTES)));
+    for (const secret of secrets) {
+      const key = keyAt(
+        commitments[secret].map((hex) => G2.Point.fromHex(hex)),
+        place,
+      );
+      if (!G2.Point.BASE.multiply(parts[secret]).equals(key)) return null;
+    }
+    return parts;
+  });
+  const made = new Map<string, string>();
+  return (text: string, body: Statement): string => {
+    if (!checked) throw new Error('the tab that started this epoch has dealt it a false key');
+    const share = made.get(text) ?? hashedForShare(text).multiply(checked[secretOf(body)]).toHex();
+    made.set(text, share);
+    if (made.size > sharesKeptMax) made.delete(made.keys().next().value as string);
+    return share;
+  };
+}
+
+/** The threshold keys of one epoch. */
+export class ThresholdBls implements ThresholdScheme {
+  readonly #domain: SigningDomain;
+  readonly #voters: readonly MemberId[];
+  readonly #commitments: Deal['commitments'];
+  /** Has the cluster's key as its only one. */
+  readonly #cluster: Record<Secret, BlsScheme>;
+  /** Has the seats' keys. Only a false share makes them necessary. */
+  readonly #seats: Partial<Record<Secret, BlsScheme>> = {};
+  readonly #random: RandomBytes;
+  #encryptionKey: Key | undefined;
+
+  constructor(
+    domain: SigningDomain,
+    voters: readonly MemberId[],
+    { commitments }: Deal,
+    random: RandomBytes = randomBytes,
+  ) {
+    this.#random = random;
+    this.#domain = domain;
+    this.#voters = voters;
+    this.#commitments = commitments;
+    this.#cluster = bySecret((secret) => {
+      return new BlsScheme(domain, voters, commitments[secret].slice(0, 1));
+    });
+  }
+
+  /** Interpolates the polynomial at 0 (Lagrange), in the exponent. */
+  combine(body: Statement, shares: readonly Signed[]): string | null {
+    const xs = shares.map(({ signer }) => xOf(this.#voters.indexOf(signer)));
+    return orNull(() => {
+      const weighted = shares.map(({ share = '' }, i) => {
+        const others = xs.filter((_, j) => j !== i);
+        const factors = others.map((x) => Fr.div(x, Fr.sub(x, xs[i] as bigint)));
+        return G1.Point.fromHex(share).multiplyUnsafe(factors.reduce((a, b) => Fr.mul(a, b), 1n));
+      });
+      const aggregate = weighted.reduce((sum, point) => sum.add(point)).toHex();
+      const isGood = this.#cluster[secretOf(body)].isGood({ body, signers: 1, aggregate });
+      return isGood ? aggregate : null;
+    });
+  }
+
+  falseShares(statements: readonly Signed[]): readonly Signed[] {
+    return secrets.flatMap((secret) => {
+      const own = statements.filter(({ body, share }) => share && secretOf(body) === secret);
+      // With commitments that are no points, no honest seat has made any share.
+      return orNull(() => (own[0] ? falseSharesAmong(this.#seatsOf(secret), own) : [])) ?? [];
+    });
+  }
+
+  /** The pairing of the label's signature with r·G equals that of r·H(label) with the cluster's key. */
+  encrypt(label: CiphertextLabel, text: string): string {
+    const ciphertext = orNull(() => {
+      this.#encryptionKey ??= G2.Point.fromHex(this.#commitments.DECRYPT[0] ?? '');
+      const r = randomScalar(this.#random);
+      const point = hashedForShare(shareText(this.#domain, label)).multiply(r);
+      const shared = Fp12.toBytes(pairing(point, this.#encryptionKey));
+      const sealed = cipherOf('batch', shared).encrypt(utf8ToBytes(text));
+      return G2.Point.BASE.multiply(r).toHex() + bytesToHex(sealed);
+    });
+    return ciphertext ?? '';
+  }
+
+  decrypt(signature: string, ciphertext: string): string | null {
+    return orNull(() => {
+      const header = G2.Point.fromHex(ciphertext.slice(0, keyDigits));
+      const shared = Fp12.toBytes(pairing(G1.Point.fromHex(signature), header));
+      const bytes = cipherOf('batch', shared).decrypt(hexToBytes(ciphertext.slice(keyDigits)));
+      return new TextDecoder().decode(bytes);
+    });
+  }
+
+  #seatsOf(secret: Secret): BlsScheme {
+    const known = this.#seats[secret];
+    if (known) return known;
+    const points = this.#commitments[secret].map((hex) => G2.Point.fromHex(hex));
+    const keys = this.#voters.map((_, place) => keyAt(points, place).toHex());
+    return (this.#seats[secret] = new BlsScheme(this.#domain, this.#voters, keys));
+  }
+}

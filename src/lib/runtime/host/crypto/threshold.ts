@@ -1,0 +1,53 @@
+/** Runs the jobs with threshold keys. Combines the shares first and verifies once; only then it looks at single shares. */
+import * as v from 'valibot';
+import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
+import type { KeyAnswer } from '#protocols/shared/contract/replica.ts';
+import { batchSchema, type Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
+import type { Signed, Statement } from '#protocols/shared/kit/signatures/signed.ts';
+import type {
+  CoinName,
+  CiphertextLabel,
+  ThresholdJob,
+} from '#protocols/shared/kit/signatures/threshold.ts';
+
+/** BLS in a tab, keyed hashes in the simulator. No function throws, whatever it is given. */
+export interface ThresholdScheme {
+  /** The only valid signature of `body`; `null` if these shares do not give it. */
+  combine(body: Statement, shares: readonly Signed[]): string | null;
+  /** The statements whose share is not that of their signer and body. Slow. */
+  falseShares(statements: readonly Signed[]): readonly Signed[];
+  encrypt(label: CiphertextLabel, text: string): string;
+  /** `null` if the ciphertext was not made for the label that has this signature. */
+  decrypt(signature: string, ciphertext: string): string | null;
+}
+
+/** The clients' signatures in a decrypted batch are not verified yet. */
+export function runThreshold(scheme: ThresholdScheme, job: ThresholdJob): KeyAnswer {
+  if (job.type === 'encrypt') {
+    const { body, batch } = job;
+    return { type: 'encrypted', body, ciphertext: scheme.encrypt(body, JSON.stringify(batch)) };
+  }
+  const shares: readonly Signed[] = job.shares;
+  const body = shares[0]?.body;
+  if (!body) throw new Error('no shares to combine');
+  const signature = scheme.combine(body, shares);
+  if (signature === null) {
+    // One by one: two false shares can cancel out in a plain sum, and still spoil the weighted one.
+    const found = shares.flatMap((share) => scheme.falseShares([share]));
+    return { type: 'falseShares', body, signers: found.map(({ signer }) => signer) };
+  }
+  if (job.type === 'coin') {
+    return { type: 'coin', body: body as CoinName, coin: sha256Hex(signature) < '8' ? 0 : 1 };
+  }
+  const batch = batchIn(scheme.decrypt(signature, job.ciphertext));
+  return { type: 'decrypted', body: body as CiphertextLabel, batch };
+}
+
+function batchIn(text: string | null): Batch {
+  try {
+    return v.parse(batchSchema, JSON.parse(text ?? '[]'));
+  } catch {
+    // A liar can encrypt any text.
+    return [];
+  }
+}

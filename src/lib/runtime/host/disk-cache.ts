@@ -1,0 +1,63 @@
+/** The writes that a lying disk has acknowledged and keeps in memory, and what screens learn of them. */
+import * as v from 'valibot';
+import { integerSchema } from '#protocols/shared/contract/client.ts';
+import type { Json, Write } from '#protocols/shared/contract/replica.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import { applyWrites } from './storage.ts';
+
+export const unstoredSchema = v.strictObject({
+  /** How many acknowledged writes exist only in memory. After a crash: how many were lost. */
+  writes: v.pipe(integerSchema, v.minValue(1)),
+  /** The log is really stored up to this index. The replica only says that it has stored the later entries. */
+  storedIndex: integerSchema,
+});
+export type Unstored = Readonly<v.InferOutput<typeof unstoredSchema>>;
+
+type Range = Extract<Write, { type: 'deleteRange' }>;
+
+/** Keeps only the net effect of its writes, so it never grows beyond the replica's durable state. */
+export class DiskCache {
+  /** The calls of `add`. */
+  count = 0;
+  readonly #records = new Map<string, Json>();
+  /** No two of them overlap or touch. */
+  #deleted: Range[] = [];
+
+  add(writes: readonly Write[]): void {
+    this.count++;
+    applyWrites(this.#records, writes);
+    for (const write of writes) if (write.type === 'deleteRange') this.#delete(write);
+  }
+
+  /** Writes with the same effect as all that were added, in their order. */
+  get writes(): Write[] {
+    const puts = [...this.#records].map(([key, value]): Write => ({ type: 'put', key, value }));
+    return [...this.#deleted, ...puts];
+  }
+
+  #delete({ from, to }: Range): void {
+    if (from >= to) return;
+    const apart: Range[] = [];
+    for (const range of this.#deleted) {
+      if (range.to < from || to < range.from) {
+        apart.push(range);
+        continue;
+      }
+      if (range.from < from) from = range.from;
+      if (range.to > to) to = range.to;
+    }
+    this.#deleted = [...apart, { type: 'deleteRange', from, to }];
+  }
+}
+
+export type LogSummary = Pick<ReplicaSummary, 'log' | 'lastIndex'>;
+
+/** The index up to which the log `now` is still the log that was `stored`. A leader may have replaced entries since. */
+export function storedIndexOf(stored: LogSummary, now: LogSummary): number {
+  const oldest = stored.log[0]?.index ?? Infinity;
+  const firstNew = now.log.find(
+    ({ index, term }) =>
+      index >= oldest && !stored.log.some((old) => old.index === index && old.term === term),
+  );
+  return Math.max(0, Math.min(stored.lastIndex, (firstNew?.index ?? Infinity) - 1));
+}

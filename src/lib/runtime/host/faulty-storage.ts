@@ -1,0 +1,148 @@
+/**
+ * A slow or lying disk, as a wrapper around the real one. It is the same for every protocol, in a tab and in the
+ * simulator. It lives in the memory of its replica's program, so a crash really loses what it keeps.
+ *
+ * Each write gets the fault that was set when it came, and all are done in order. When a lie ends, the kept writes go
+ * to the real disk in one atomic write, before any later one. So the real disk always has a prefix of the writes.
+ */
+import type { DiskFault } from '#protocols/shared/contract/disk-fault.ts';
+import type { DurableState, Write } from '#protocols/shared/contract/replica.ts';
+import { DiskCache, storedIndexOf, type LogSummary, type Unstored } from './disk-cache.ts';
+import { applyWrites, type PersistOutcome, type Storage } from './storage.ts';
+
+/** A disk that has been loaded. */
+export type LoadedStorage = Pick<Storage, 'persist'>;
+
+export interface FaultyStorageOptions {
+  readonly real: LoadedStorage;
+  /** Calls `run` after `ms` of real time, never during the call. A bent clock does not change the speed of a disk. */
+  readonly after: (ms: number, run: () => void) => void;
+  /** The replica's log now. */
+  readonly log: () => LogSummary;
+  /** Called before the first kept write is acknowledged, and when the real disk has all kept writes. */
+  readonly turned?: () => void;
+}
+
+type Job =
+  | {
+      readonly type: 'write';
+      readonly writes: readonly Write[];
+      readonly fault: DiskFault;
+      readonly done: (outcome: PersistOutcome) => void;
+    }
+  | { readonly type: 'flush' };
+
+export class FaultyStorage implements LoadedStorage {
+  readonly #options: FaultyStorageOptions;
+  #fault: DiskFault = null;
+  #cache = new DiskCache();
+  /** The first one is under way. */
+  readonly #jobs: Job[] = [];
+  /** Ends the delay of the slow write that is under way, if there is one. */
+  #endDelay: (() => void) | null = null;
+  /** After the real disk has refused a write, a lie must not acknowledge later ones. */
+  #refusal: PersistOutcome | null = null;
+  /** The log when the lie began. */
+  #stored: LogSummary = { log: [], lastIndex: 0 };
+
+  constructor(options: FaultyStorageOptions) {
+    this.#options = options;
+  }
+
+  /** Whether a write is under way. */
+  get isBusy(): boolean {
+    return this.#jobs.length > 0;
+  }
+
+  /** How many acknowledged writes exist only in memory. */
+  get keptWrites(): number {
+    return this.#cache.count;
+  }
+
+  /** What a crash would lose now; `null`: nothing that was acknowledged. */
+  get unstored(): Unstored | null {
+    const writes = this.#cache.count;
+    if (writes === 0) return null;
+    return { writes, storedIndex: storedIndexOf(this.#stored, this.#options.log()) };
+  }
+
+  /** What the replica was told is stored, if the real disk has `real`. */
+  claimed(real: DurableState): DurableState {
+    if (this.#cache.count === 0) return real;
+    const records = new Map(real);
+    applyWrites(records, this.#cache.writes);
+    return records;
+  }
+
+  /** The replica has read its disk, and its log is what it found there. */
+  started(): void {
+    if (this.#fault?.type === 'lying') this.#noteStored();
+  }
+
+  setFault(fault: DiskFault): void {
+    const wasLying = this.#fault?.type === 'lying';
+    this.#fault = fault;
+    if (fault?.type === 'lying' && !wasLying) this.#noteStored();
+    if (fault?.type !== 'lying' && wasLying) this.#add({ type: 'flush' });
+    if (fault?.type !== 'slow') this.#endDelay?.();
+  }
+
+  persist(writes: readonly Write[], done: (outcome: PersistOutcome) => void): void {
+    this.#add({ type: 'write', writes, fault: this.#fault, done });
+  }
+
+  #noteStored(): void {
+    const { log, lastIndex } = this.#options.log();
+    this.#stored = { log: [...log], lastIndex };
+  }
+
+  #add(job: Job): void {
+    if (this.#jobs.push(job) === 1) this.#begin(job);
+  }
+
+  #begin(job: Job): void {
+    const refusal = this.#refusal;
+    if (refusal) return this.#options.after(0, () => this.#finish(refusal));
+    if (job.type === 'flush') return this.#flush();
+    const { writes, fault } = job;
+    const write = () => this.#options.real.persist(writes, (outcome) => this.#finish(outcome));
+    if (fault === null) write();
+    else if (fault.type === 'slow') this.#delay(fault.writeMs, write);
+    else this.#keep(writes);
+  }
+
+  #delay(ms: number, then: () => void): void {
+    const end = (): void => {
+      if (this.#endDelay !== end) return;
+      this.#endDelay = null;
+      then();
+    };
+    this.#endDelay = end;
+    this.#options.after(ms, end);
+  }
+
+  #keep(writes: readonly Write[]): void {
+    this.#cache.add(writes);
+    if (this.#cache.count === 1) this.#options.turned?.();
+    this.#options.after(0, () => this.#finish({ ok: true }));
+  }
+
+  #flush(): void {
+    if (this.#cache.count === 0) return this.#finish({ ok: true });
+    this.#options.real.persist(this.#cache.writes, (outcome) => {
+      if (outcome.ok) {
+        this.#cache = new DiskCache();
+        this.#options.turned?.();
+      }
+      this.#finish(outcome);
+    });
+  }
+
+  #finish(outcome: PersistOutcome): void {
+    if (!outcome.ok) this.#refusal = outcome;
+    const job = this.#jobs.shift();
+    const [next] = this.#jobs;
+    if (next) this.#begin(next);
+    if (job?.type === 'write') job.done(outcome);
+  }
+}

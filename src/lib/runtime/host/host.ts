@@ -1,0 +1,381 @@
+/**
+ * The event loop around one replica, the same in a tab and in the simulator. In each turn it takes all input, steps the
+ * core once for each item, makes one durable write, and only then sends the messages that depend on this write (K2).
+ *
+ * - Due timers come before the inbox, client requests after it, as one batch per turn.
+ * - Messages that the core sends before the turn's first `persist` leave at once, so a leader's appends travel while
+ *   its own disk writes. All later messages wait for the disk.
+ * - Messages are signed before they leave, and before the replica receives its own. The disk writes in parallel.
+ * - Messages of a replica to itself come before the inbox, and never use the network.
+ * - After lost time (a closed lid, a pause) the core gets one `wake`, not a burst of timeouts (K13).
+ * - Only the timers follow the rate of the device's clock. Lost time and the trace are in true time (CK4).
+ */
+import type { ClientMessage } from '#protocols/shared/contract/client.ts';
+import type { ClockRate } from '#protocols/shared/contract/device-clock.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type {
+  DurableState,
+  Effect,
+  Event,
+  Replica,
+  Ticks,
+  KeyAnswer,
+  KeyJob,
+} from '#protocols/shared/contract/replica.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
+import { ask } from './crypto/asking.ts';
+import { ownStatementsIn } from './crypto/claims.ts';
+import type { Arrival, Environment, Envelope } from './environment.ts';
+import { Departures, type DeparturesContext } from './departures.ts';
+import { LogicalClock } from './logical-clock.ts';
+import { MachineClock } from './machine-clock.ts';
+import type { ReplicaOutbox } from './outbox.ts';
+import { Signing } from './crypto/signing.ts';
+import type { Eventually, Signer } from './crypto/signer.ts';
+import { Timers, type RunningTimer } from './timers.ts';
+import type { TracedCause, TracedEffect } from './trace.ts';
+
+export interface HostOptions {
+  readonly self: ReplicaId;
+  /** In the order of the roster. */
+  readonly voters: readonly ReplicaId[];
+  readonly cluster: string;
+  readonly incarnation: number;
+  /** An alarm that is late by more than this means that the machine was suspended. */
+  readonly stallTicks: Ticks;
+  /** The key of `self`; `null` in a protocol whose replicas sign nothing. */
+  readonly signer: Signer | null;
+  /** Runs the jobs that the core requests. */
+  readonly answer?: (job: KeyJob) => Eventually<KeyAnswer>;
+  /**
+   * Gets every statement of this replica when it leaves. A statement that a crash stopped does not count: after the
+   * restart, the replica may say something else. `null`: nobody listens.
+   */
+  readonly watch: ((statement: Signed) => void) | null;
+  /**
+   * Called before a message of a later Lamport interval is processed: the last chance to show the state until then.
+   */
+  readonly intervalEnds?: () => void;
+  /** Called after every turn, when the state includes all received messages; and when a message was dropped. */
+  readonly turnEnded: (() => void) | null;
+}
+
+/** Counts of dropped messages, for the screen. */
+export interface HostCounters {
+  /** Messages of another epoch, or of an earlier incarnation of the sender. */
+  stale: number;
+  /** Oldest messages, dropped because the inbox was full. */
+  overflowed: number;
+}
+
+/** Remembers the latest incarnation of each sender: messages of earlier ones are stale. */
+class Senders {
+  readonly #cluster: string;
+  readonly #newest = new Map<ReplicaId, number>();
+
+  constructor(cluster: string) {
+    this.#cluster = cluster;
+  }
+
+  /** Whether `envelope` is of this epoch, and not of an earlier incarnation of its sender. */
+  accept(from: ReplicaId, { cluster, incarnation }: Envelope<unknown>): boolean {
+    if (cluster !== this.#cluster) return false;
+    const newest = this.#newest.get(from) ?? -1;
+    if (incarnation > newest) this.#newest.set(from, incarnation);
+    return incarnation >= newest;
+  }
+}
+
+/** With a slow clock, the host checks for lost time this many times within `stallTicks`. */
+const checksPerStall = 4;
+
+export class Host<M, S, N> {
+  readonly counters: HostCounters = { stale: 0, overflowed: 0 };
+  readonly #replica: Replica<M, S, N>;
+  readonly #environment: Environment<M, N>;
+  readonly #options: HostOptions;
+  readonly #timers = new Timers();
+  readonly #time: MachineClock;
+  readonly #clock: LogicalClock;
+  readonly #senders: Senders;
+  readonly #departures: Departures<M>;
+  #events = 0;
+  #inbox: Arrival<M>[] = [];
+  #loopback: M[] = [];
+  /** Stepping, or waiting for the disk or the signer. */
+  #busy = false;
+  #running = false;
+  #halted = false;
+  #alarmAt: Ticks | null = null;
+
+  constructor(replica: Replica<M, S, N>, environment: Environment<M, N>, options: HostOptions) {
+    this.#replica = replica;
+    this.#environment = environment;
+    this.#options = options;
+    this.#time = new MachineClock(() => environment.now());
+    this.#senders = new Senders(options.cluster);
+    this.#departures = new Departures(this.#departing());
+    this.#clock = new LogicalClock(options.self, options.voters);
+  }
+
+  /** The first call after a start: gives the core its durable state. */
+  start(durable: DurableState): void {
+    const start = { type: 'start', incarnation: this.#options.incarnation } as const;
+    this.#busy = true;
+    this.#step({ ...start, durable }, { ...start, records: durable.size });
+    this.#finishTurn();
+  }
+
+  /** Takes decoded and checked input. The order of each sender is kept. */
+  receive(arrival: Arrival<M>): void {
+    if (this.#halted) return;
+    if ('envelope' in arrival && !this.#senders.accept(arrival.from, arrival.envelope)) {
+      this.counters.stale++;
+      // Others may be waiting for this message; it will not come.
+      return this.#options.turnEnded?.();
+    }
+    if (this.#inbox.length >= limits.inboxEnvelopesMax) {
+      this.#inbox.shift();
+      this.counters.overflowed++;
+    }
+    this.#inbox.push(arrival);
+    this.#time.noticeStall(this.#alarmAt, this.#options.stallTicks);
+    this.#run();
+  }
+
+  /** The environment's alarm rang. */
+  alarm(): void {
+    this.#time.noticeStall(this.#alarmAt, this.#options.stallTicks);
+    this.#alarmAt = null;
+    this.#run();
+  }
+
+  /** Call it when the state is shown. This state includes all steps so far; later steps belong to the next interval. */
+  endInterval(): Pick<LogicalClock, 'lamport' | 'heard'> {
+    this.#clock.beginInterval();
+    return { lamport: this.#clock.lamport, heard: this.#clock.heard };
+  }
+
+  /** Stops this replica's clock and inbox; the rest of the room goes on. */
+  pause(): void {
+    this.#time.pause();
+    this.#setAlarm();
+  }
+
+  /** Ends a pause. The core learns once how long it was. */
+  wake(): void {
+    this.#time.wake();
+    this.#run();
+  }
+
+  /** Stops the clock. Input is still processed: in a frozen room, a gate holds it back (`gate.ts`). */
+  freeze(): void {
+    this.#time.freeze();
+    this.#setAlarm();
+  }
+
+  /** Time continues as if it had never stopped. */
+  unfreeze(): void {
+    this.#time.unfreeze();
+    this.#run();
+  }
+
+  /** From now on its timers run at `rate`, also those that are set already (CK2). */
+  setClockRate(rate: ClockRate): void {
+    if (rate === this.#timers.rate) return;
+    this.#time.noticeStall(this.#alarmAt, this.#options.stallTicks);
+    this.#timers.setRate(rate, this.#time.now());
+    this.#run();
+  }
+
+  get runningTimers(): readonly RunningTimer[] {
+    return this.#timers.running(this.#time.now());
+  }
+
+  /** Lets the named timers expire now, in this order, if they are running. */
+  expire(names: readonly string[]): void {
+    names.forEach((name, i) => this.#timers.expire(name, this.#time.now() + i + 1 - names.length));
+    this.#run();
+  }
+
+  /** Runs turns until there is no work left, or until the disk or the signer has to finish. */
+  #run(): void {
+    if (this.#running) return;
+    this.#running = true;
+    while (!this.#busy && !this.#halted && !this.#time.isPaused && this.#hasWork()) {
+      this.#busy = true;
+      this.#turn();
+      this.#options.turnEnded?.();
+      this.#finishTurn();
+    }
+    this.#running = false;
+    if (!this.#busy) this.#setAlarm();
+  }
+
+  #hasWork(): boolean {
+    if (this.#inbox.length > 0 || this.#loopback.length > 0 || this.#time.hasLost) return true;
+    const next = this.#timers.next();
+    return next !== null && next <= this.#time.now();
+  }
+
+  #turn(): void {
+    const now = this.#time.now();
+    const lost = this.#time.takeLost();
+    if (lost !== null) this.#stepWake(lost);
+    this.#stepLoopback();
+    for (let due = this.#timers.takeDue(now); due; due = this.#timers.takeDue(now)) {
+      const { timer, setAt } = due;
+      this.#step({ type: 'timeout', timer }, { type: 'timeout', timer, silentTicks: now - setAt });
+      this.#stepLoopback();
+    }
+    const inbox = this.#inbox;
+    this.#inbox = [];
+    const requests: ClientMessage[] = [];
+    for (const arrival of inbox) {
+      if (arrival.type === 'requests') requests.push(...arrival.requests);
+      else if ('envelope' in arrival) this.#stepEnvelope(arrival);
+      else if (arrival.type === 'answer') this.#stepPlain(arrival);
+      else this.#stepPlain({ type: 'operate', operation: arrival.operation });
+    }
+    if (requests.length > 0) this.#stepPlain({ type: 'request', requests });
+  }
+
+  #stepWake(elapsedTicks: Ticks): void {
+    // All earlier timers are outdated; the core sets those that it still needs.
+    this.#timers.clear();
+    this.#stepPlain({ type: 'wake', elapsedTicks });
+  }
+
+  #stepPlain(event: Extract<Event<M>, TracedCause<M>>): void {
+    this.#step(event, event);
+    this.#stepLoopback();
+  }
+
+  #stepEnvelope({ type, from, envelope }: Extract<Arrival<M>, { envelope: unknown }>): void {
+    if (this.#clock.isOfLaterInterval(envelope.lamport)) this.#options.intervalEnds?.();
+    this.#clock.observe(from, envelope);
+    for (const message of envelope.messages) {
+      const receive = { type: 'receive', from, message } as const;
+      this.#step(type === 'envelope' ? receive : { ...receive, type }, receive);
+      this.#stepLoopback();
+    }
+  }
+
+  #stepLoopback(): void {
+    while (this.#loopback.length > 0) {
+      const messages = this.#loopback;
+      this.#loopback = [];
+      for (const message of messages) {
+        const receive = { type: 'receive', from: this.#options.self, message } as const;
+        this.#step(receive, receive);
+      }
+    }
+  }
+
+  #step(event: Event<M>, cause: TracedCause<M>): void {
+    const effects = this.#replica.step(event);
+    this.#events++;
+    this.#clock.tick(this.#events);
+    const traced: TracedEffect<M, N>[] = [];
+    for (const effect of effects) traced.push(this.#perform(effect));
+    this.#environment.trace?.({
+      replica: this.#options.self,
+      incarnation: this.#options.incarnation,
+      number: this.#events,
+      at: this.#environment.wallClock(),
+      lamport: this.#clock.lamport,
+      clock: this.#clock.vector(),
+      cause,
+      effects: traced,
+    });
+  }
+
+  #perform(effect: Effect<M, N>): TracedEffect<M, N> {
+    switch (effect.type) {
+      case 'persist':
+        this.#departures.write(effect.writes);
+        return { type: 'persist', records: effect.writes.length };
+      case 'send': {
+        const back = this.#departures.send(effect.to, effect.message);
+        if (back !== null) this.#loopback.push(back);
+        return effect;
+      }
+      case 'setTimer': {
+        const { timer, ticksMin, ticksMax } = effect;
+        const ticks = ticksMin + (this.#environment.random() % (ticksMax - ticksMin + 1));
+        this.#timers.set(timer, this.#time.now(), ticks);
+        return { type: 'setTimer', timer, ticks };
+      }
+      case 'cancelTimer':
+        this.#timers.cancel(effect.timer);
+        return effect;
+      case 'reply':
+        this.#departures.reply(effect.to, effect.reply);
+        return effect;
+      case 'ask':
+        ask(this.#options, this.#environment, effect.job, (answer) => this.receive(answer));
+        return effect;
+      case 'apply':
+      case 'restore':
+      case 'take':
+      case 'note':
+        return effect;
+    }
+  }
+
+  #departing(): DeparturesContext<M> {
+    const { self, signer } = this.#options;
+    return {
+      self,
+      signing: signer && new Signing(signer),
+      persist: (writes, done) => this.#environment.persist(writes, done),
+      release: (outbox) => this.#release(outbox),
+      failed: (why) => this.#halt(why),
+    };
+  }
+
+  #finishTurn(): void {
+    this.#departures.finish(() => {
+      this.#busy = false;
+      this.#run();
+    });
+  }
+
+  #release(outbox: ReplicaOutbox<M>): void {
+    if (this.#halted) return;
+    this.#loopback.push(...outbox.loopback);
+    if (!outbox.hasOutgoing) return;
+    const { self, voters, cluster, incarnation, watch } = this.#options;
+    const { lamport } = this.#clock;
+    const head = { cluster, incarnation, lamport, clock: this.#clock.vector() };
+    const outgoing = outbox.outgoing(head);
+    for (const { envelope } of watch ? outgoing.messages : []) {
+      const own = ownStatementsIn(envelope.messages, self, voters);
+      own.forEach((statement) => watch?.(statement));
+    }
+    this.#environment.send(outgoing);
+  }
+
+  #halt(why: string): void {
+    this.#halted = true;
+    this.#inbox = [];
+    this.#setAlarm();
+    this.#environment.halted(why);
+  }
+
+  #setAlarm(): void {
+    const next = this.#halted || this.#time.atRest ? null : this.#nextAlarm();
+    const at = next === null ? null : this.#time.machineTime(next);
+    if (at === this.#alarmAt) return;
+    this.#alarmAt = at;
+    this.#environment.setAlarm(at);
+  }
+
+  /** Only a late alarm shows that the machine slept. A slow clock's next timer may be minutes away, so it rings earlier. */
+  #nextAlarm(): Ticks | null {
+    const next = this.#timers.next();
+    if (next === null || this.#timers.rate >= 1) return next;
+    return Math.min(next, this.#time.now() + Math.ceil(this.#options.stallTicks / checksPerStall));
+  }
+}

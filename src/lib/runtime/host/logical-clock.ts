@@ -1,0 +1,90 @@
+/** Lamport and vector clock of one replica, over its steps. */
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Envelope } from './environment.ts';
+
+/** A moment of a replica: its incarnation, and the Lamport time within it. */
+export type LogicalMoment = readonly [incarnation: number, lamport: number];
+
+/**
+ * Lamport time is divided into intervals, so that screens can show states that fit together. A replica that shows its
+ * state begins the next interval. A replica shows its state before it processes a message of a later interval. So no
+ * shown state includes the effect of a step that another one lacks (a consistent cut, after Lai and Yang 1987).
+ */
+const intervalSteps = 4_096;
+
+/** As many as a trace may name: senders with many keys must not make an honest replica's trace invalid. */
+const heardMax = 2 * limits.votersMax;
+
+export class LogicalClock {
+  lamport = 0;
+  /** The latest moment of each other replica, from its own messages. */
+  readonly heard = new Map<ReplicaId, LogicalMoment>();
+  readonly #voters: readonly ReplicaId[];
+  readonly #seat: number;
+  readonly #counts: number[];
+
+  /** @param voters those whose steps are counted; `self` need not be among them */
+  constructor(self: ReplicaId, voters: readonly ReplicaId[]) {
+    this.#voters = voters;
+    this.#seat = voters.indexOf(self);
+    this.#counts = voters.map(() => 0);
+  }
+
+  /** Merges the clocks of a message. Ignores Lamport times so far ahead that only a liar can send them. */
+  observe(
+    from: ReplicaId,
+    { incarnation, lamport, clock }: Pick<Envelope<unknown>, 'incarnation' | 'lamport' | 'clock'>,
+  ): void {
+    const before = this.heard.get(from);
+    if (!before || isLater([incarnation, lamport], before)) {
+      this.heard.set(from, [incarnation, lamport]);
+    }
+    if (this.heard.size > heardMax) this.#forgetStranger();
+    if (this.#isPossible(lamport)) this.lamport = Math.max(this.lamport, lamport);
+    const sender = this.#voters.indexOf(from);
+    for (let seat = 0; seat < this.#counts.length; seat++) {
+      const count = clock[seat] ?? 0;
+      // A restarted replica counts from the beginning again.
+      const isNew = seat === sender || count > (this.#counts[seat] ?? 0);
+      if (seat !== this.#seat && isNew) this.#counts[seat] = count;
+    }
+  }
+
+  /** Whether a message with the time `lamport` belongs to a later interval. */
+  isOfLaterInterval(lamport: number): boolean {
+    return this.#isPossible(lamport) && intervalOf(lamport) > intervalOf(this.lamport);
+  }
+
+  beginInterval(): void {
+    this.lamport = Math.min((intervalOf(this.lamport) + 1) * intervalSteps, limits.integerMax);
+  }
+
+  /** Counts one step of this replica; `events` is the number of its steps so far. */
+  tick(events: number): void {
+    // A liar can push the clock forward step by step, but never beyond a value that all accept.
+    this.lamport = Math.min(this.lamport + 1, limits.integerMax);
+    if (this.#seat >= 0) this.#counts[this.#seat] = events;
+  }
+
+  /** A copy: one count per seat, in the order of the roster. */
+  vector(): readonly number[] {
+    return this.#counts.slice();
+  }
+
+  #forgetStranger(): void {
+    const oldest = [...this.heard.keys()].find((id) => !this.#voters.includes(id));
+    if (oldest) this.heard.delete(oldest);
+  }
+
+  #isPossible(lamport: number): boolean {
+    return lamport - this.lamport <= limits.clockLeadMax;
+  }
+}
+
+export const isLater = (
+  [life, lamport]: LogicalMoment,
+  [otherLife, other]: LogicalMoment,
+): boolean => (life === otherLife ? lamport > other : life > otherLife);
+
+const intervalOf = (lamport: number): number => Math.floor(lamport / intervalSteps);

@@ -1,0 +1,71 @@
+/** The clock of one replica. It follows the machine's clock, stops during a freeze, and detects lost time. */
+import type { Ticks } from '#protocols/shared/contract/replica.ts';
+
+export class MachineClock {
+  readonly #machineNow: () => Ticks;
+  #pausedAt: Ticks | null = null;
+  #frozenAt: Ticks | null = null;
+  /** Ticks that passed during freezes. They do not count on this clock. */
+  #skipped: Ticks = 0;
+  #lostTicks: Ticks | null = null;
+
+  constructor(machineNow: () => Ticks) {
+    this.#machineNow = machineNow;
+  }
+
+  /** Ticks on the replica's own clock. */
+  now(): Ticks {
+    return (this.#frozenAt ?? this.#machineNow()) - this.#skipped;
+  }
+
+  /** The machine's time at which this clock will show `ticks`, if there is no freeze until then. */
+  machineTime(ticks: Ticks): Ticks {
+    return ticks + this.#skipped;
+  }
+
+  get isPaused(): boolean {
+    return this.#pausedAt !== null;
+  }
+
+  get atRest(): boolean {
+    return this.isPaused || this.#frozenAt !== null;
+  }
+
+  pause(): void {
+    this.#pausedAt ??= this.#machineNow();
+  }
+
+  /** Ends a pause. Its time counts as lost, and the replica learns of it once. */
+  wake(): void {
+    if (this.#pausedAt !== null) this.#lostTicks = this.#machineNow() - this.#pausedAt;
+    this.#pausedAt = null;
+  }
+
+  freeze(): void {
+    this.#frozenAt ??= this.#machineNow();
+  }
+
+  /** Ends a freeze. Its time does not count as passed. */
+  unfreeze(): void {
+    if (this.#frozenAt !== null) this.#skipped += this.#machineNow() - this.#frozenAt;
+    this.#frozenAt = null;
+  }
+
+  /** Time counts as lost if the alarm for `alarmAt` (machine time) is more than `stallTicks` late. */
+  noticeStall(alarmAt: Ticks | null, stallTicks: Ticks): void {
+    if (alarmAt === null || this.atRest) return;
+    const late = this.#machineNow() - alarmAt;
+    if (late > stallTicks) this.#lostTicks = late;
+  }
+
+  get hasLost(): boolean {
+    return this.#lostTicks !== null;
+  }
+
+  /** Returns lost time that the core does not know of yet, and resets it; `null` for none. */
+  takeLost(): Ticks | null {
+    const lost = this.#lostTicks;
+    this.#lostTicks = null;
+    return lost;
+  }
+}

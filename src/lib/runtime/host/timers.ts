@@ -1,0 +1,108 @@
+/** The named timers of one replica. Its host can stop their clock, and change its rate. All results are in true time. */
+import { bentTicks, trueTicks, type ClockRate } from '#protocols/shared/contract/device-clock.ts';
+import type { Ticks } from '#protocols/shared/contract/replica.ts';
+
+interface Timer {
+  readonly name: string;
+  setAt: Ticks;
+  /** Its whole duration at the present rate. */
+  ticks: Ticks;
+  /** `null`: not running. */
+  dueAt: Ticks | null;
+}
+
+export interface RunningTimer {
+  readonly name: string;
+  /** Its whole duration at the present rate, and what is left of it. */
+  readonly ticks: Ticks;
+  readonly leftTicks: Ticks;
+}
+
+export class Timers {
+  /** All timers that were ever set. They are few, and are set again with every message. */
+  readonly #timers: Timer[] = [];
+  #rate: ClockRate = 1;
+
+  get rate(): ClockRate {
+    return this.#rate;
+  }
+
+  /** CK2: each running timer keeps the part that has passed, and runs the rest at the new rate. */
+  setRate(rate: ClockRate, now: Ticks): void {
+    for (const timer of this.#timers) {
+      if (timer.dueAt === null || timer.dueAt <= now) continue;
+      timer.ticks = bentTicks(timer.ticks, this.#rate, rate);
+      timer.dueAt = now + bentTicks(timer.dueAt - now, this.#rate, rate);
+    }
+    this.#rate = rate;
+  }
+
+  /** @param ownTicks its duration on the device's clock */
+  set(name: string, now: Ticks, ownTicks: Ticks): void {
+    const ticks = trueTicks(ownTicks, this.#rate);
+    const timer = this.#named(name);
+    if (!timer) {
+      this.#timers.push({ name, setAt: now, ticks, dueAt: now + ticks });
+      return;
+    }
+    timer.setAt = now;
+    timer.ticks = ticks;
+    timer.dueAt = now + ticks;
+  }
+
+  cancel(name: string): void {
+    const timer = this.#named(name);
+    if (timer) timer.dueAt = null;
+  }
+
+  clear(): void {
+    for (const timer of this.#timers) timer.dueAt = null;
+  }
+
+  /** When the next timer is due, or `null`. */
+  next(): Ticks | null {
+    let next: Ticks | null = null;
+    for (const { dueAt } of this.#timers) {
+      if (dueAt !== null && (next === null || dueAt < next)) next = dueAt;
+    }
+    return next;
+  }
+
+  /** The timers that run at `now`, the next one first. */
+  running(now: Ticks): readonly RunningTimer[] {
+    return this.#timers
+      .flatMap(({ name, ticks, dueAt }) =>
+        dueAt === null ? [] : { name, ticks, leftTicks: Math.max(0, dueAt - now) },
+      )
+      .sort((a, b) => a.leftTicks - b.leftTicks);
+  }
+
+  /** Makes a running timer due at `now`, as if all of its time had passed. */
+  expire(name: string, now: Ticks): void {
+    const timer = this.#named(name);
+    if (!timer || timer.dueAt === null) return;
+    timer.setAt -= timer.dueAt - now;
+    timer.dueAt = now;
+  }
+
+  /** Removes and returns the timer that is due the longest, or `null`. Equal ones are ordered by name. */
+  takeDue(now: Ticks): { timer: string; setAt: Ticks } | null {
+    let due: Timer | null = null;
+    for (const timer of this.#timers) {
+      if (timer.dueAt !== null && timer.dueAt <= now && isSooner(timer, due)) due = timer;
+    }
+    if (!due) return null;
+    due.dueAt = null;
+    return { timer: due.name, setAt: due.setAt };
+  }
+
+  #named(name: string): Timer | undefined {
+    for (const timer of this.#timers) if (timer.name === name) return timer;
+    return undefined;
+  }
+}
+
+function isSooner({ name, dueAt }: Timer, best: Timer | null): boolean {
+  if (best === null) return true;
+  return dueAt === best.dueAt ? name < best.name : (dueAt ?? 0) < (best.dueAt ?? 0);
+}

@@ -1,0 +1,238 @@
+/**
+ * The wire format of traces for other screens: batches that fit one frame. Messages are replaced by their summaries, so
+ * that the trace of a busy replica is never larger than its own traffic.
+ */
+import * as v from 'valibot';
+import {
+  clientIdSchema,
+  clientReplySchema,
+  commandSchema,
+  integerSchema,
+  isQuery,
+  type ClientMessage,
+  replicaIdSchema,
+  resultSchema,
+} from '#protocols/shared/contract/client.ts';
+import { bitSchema } from '#protocols/shared/contract/instances.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import {
+  byReplicaSchema,
+  idsSchema,
+  messageSummarySchema,
+  summarySchema,
+  textSchema,
+  type ReplicaSummary,
+  batchSummarySchema,
+  summarizeBatch,
+} from '#protocols/shared/contract/summary.ts';
+import type { ProtocolOutline } from '#protocols/shared/contract/protocol.ts';
+import { ownerOf, type ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
+import { digestsMax, executedDigestSchema, type ExecutedDigest } from './executed-digests.ts';
+import type { LogicalMoment } from './logical-clock.ts';
+import { shownMessage } from './shown-message.ts';
+import type { Totals } from './tally.ts';
+import { clusterSchema } from './wire.ts';
+import type { TracedEffect, TraceEvent } from './trace.ts';
+
+/** Effects of one kind that a step shows; the rest is only counted. */
+export const shownOfAKind = 12;
+
+/** More than fit into the frame of an honest batch. Each event costs every screen work. */
+const eventsPerBatchMax = 160;
+/** More kinds of messages than any protocol counts. */
+const kindsCountedMax = 32;
+/** Commands that a step shows of the requests that caused it. */
+const requestsShown = 2;
+
+export const causeSchema = v.variant('type', [
+  v.strictObject({
+    type: v.literal('start'),
+    incarnation: integerSchema,
+    records: integerSchema,
+  }),
+  v.strictObject({
+    type: v.literal('receive'),
+    from: replicaIdSchema,
+    message: messageSummarySchema,
+  }),
+  v.strictObject({
+    type: v.literal('timeout'),
+    timer: textSchema(64),
+    silentTicks: integerSchema,
+  }),
+  v.strictObject({ type: v.literal('wake'), elapsedTicks: integerSchema }),
+  v.strictObject({
+    type: v.literal('request'),
+    requests: integerSchema,
+    /** The first commands, so that screens know their writers before any log has them. */
+    first: v.pipe(
+      v.array(v.strictObject({ batch: batchSummarySchema, writer: replicaIdSchema })),
+      v.maxLength(requestsShown),
+    ),
+  }),
+  v.strictObject({
+    type: v.literal('operate'),
+    operation: v.variant('type', [
+      v.strictObject({ type: v.literal('propose'), instance: integerSchema, value: bitSchema }),
+      v.strictObject({ type: v.literal('toss') }),
+      v.strictObject({ type: v.literal('transferLeadership'), to: replicaIdSchema }),
+      v.strictObject({
+        type: v.literal('changeMembership'),
+        voters: idsSchema,
+        learners: idsSchema,
+      }),
+    ]),
+  }),
+  v.strictObject({ type: v.literal('answer'), found: textSchema(16) }),
+]);
+
+export const effectSchema = <N>(note: v.GenericSchema<unknown, N>) =>
+  v.variant('type', [
+    v.strictObject({ type: v.literal('send'), to: idsSchema, message: messageSummarySchema }),
+    v.strictObject({ type: v.literal('setTimer'), timer: textSchema(64), ticks: integerSchema }),
+    v.strictObject({ type: v.literal('cancelTimer'), timer: textSchema(64) }),
+    v.strictObject({
+      type: v.literal('apply'),
+      index: integerSchema,
+      command: v.nullable(commandSchema),
+      writer: v.exactOptional(replicaIdSchema),
+      result: resultSchema,
+    }),
+    v.strictObject({ type: v.literal('restore'), index: integerSchema }),
+    v.strictObject({ type: v.literal('reply'), to: clientIdSchema, reply: clientReplySchema }),
+    v.strictObject({ type: v.literal('note'), note }),
+  ]);
+
+/** The form of {@link TraceBatch} with one protocol's notes and details. */
+export function traceBatchSchema<N>({
+  events,
+  detail,
+}: Pick<ProtocolOutline<unknown, unknown, N>, 'events' | 'detail'>): v.GenericSchema<
+  unknown,
+  TraceBatch<N>
+> {
+  return v.strictObject({
+    type: v.literal('steps'),
+    cluster: clusterSchema,
+    incarnation: integerSchema,
+    at: integerSchema,
+    lamport: integerSchema,
+    heard: byReplicaSchema(v.strictTuple([integerSchema, integerSchema])),
+    summary: summarySchema(detail),
+    sent: v.pipe(v.record(textSchema(32), integerSchema), v.maxEntries(kindsCountedMax)),
+    digests: v.exactOptional(v.pipe(v.array(executedDigestSchema), v.maxLength(digestsMax))),
+    events: v.pipe(
+      v.array(
+        v.strictObject({
+          number: integerSchema,
+          at: integerSchema,
+          lamport: integerSchema,
+          clock: v.pipe(v.array(integerSchema), v.maxLength(limits.votersMax)),
+          cause: causeSchema,
+          effects: v.pipe(v.array(effectSchema(events.schema)), v.maxLength(8 * shownOfAKind)),
+          elided: integerSchema,
+        }),
+      ),
+      v.maxLength(eventsPerBatchMax),
+    ),
+  });
+}
+
+/** The events since the last batch (only a sample if the replica is busy), and the replica's state after them. */
+export interface TraceBatch<N> {
+  readonly type: 'steps';
+  readonly cluster: string;
+  readonly incarnation: number;
+  /** Time of this batch, in ms since 1970 on the replica's own machine. */
+  readonly at: number;
+  /** `summary` includes all steps up to this Lamport time, and no later ones. */
+  readonly lamport: number;
+  /** The latest known moment of each other replica: `summary` depends on these. */
+  readonly heard: Readonly<Record<ReplicaId, LogicalMoment>>;
+  readonly summary: ReplicaSummary;
+  /** Since the replica started. */
+  readonly sent: Totals;
+  /** Of what it has executed, for the comparison with other replicas. */
+  readonly digests?: readonly ExecutedDigest[];
+  readonly events: readonly ShownEvent<N>[];
+}
+
+/** One event as a screen needs it: summaries of messages, the number of requests, no disk records. */
+type ShownCause = v.InferOutput<typeof causeSchema>;
+
+export interface ShownEvent<N> {
+  readonly number: number;
+  readonly at: number;
+  readonly lamport: number;
+  readonly clock: readonly number[];
+  readonly cause: ShownCause;
+  readonly effects: readonly ShownEffect<N>[];
+  /** Number of omitted effects: of each kind, only the first few are shown. */
+  readonly elided: number;
+}
+export type ShownEffect<N> = v.InferOutput<ReturnType<typeof effectSchema<N>>>;
+
+/** The event as other screens show it. */
+export function show<M, S, N>(
+  protocol: ProtocolOutline<M, S, N>,
+  event: TraceEvent<M, N>,
+): ShownEvent<N> {
+  const { number, at, lamport, clock, cause } = event;
+  const effects: ShownEffect<N>[] = [];
+  const counts: Record<string, number> = {};
+  let elided = 0;
+  for (const effect of event.effects) {
+    const count = (counts[effect.type] = (counts[effect.type] ?? 0) + 1);
+    const shown = count > shownOfAKind ? null : showEffect(protocol, effect);
+    if (shown) effects.push(shown);
+    else elided++;
+  }
+  return { number, at, lamport, clock, cause: showCause(protocol, cause), effects, elided };
+}
+
+function showCause<M, S, N>(
+  protocol: ProtocolOutline<M, S, N>,
+  cause: TraceEvent<M, N>['cause'],
+): ShownEvent<N>['cause'] {
+  switch (cause.type) {
+    case 'receive':
+      return { ...cause, message: shownMessage(protocol, cause.message) };
+    case 'request':
+      return { type: 'request', requests: cause.requests.length, first: firstOf(cause.requests) };
+    case 'operate':
+      return { type: 'operate', operation: copyOf(cause.operation) };
+    case 'answer':
+      return { type: 'answer', found: cause.answer.type };
+    default:
+      return cause;
+  }
+}
+
+const firstOf = (requests: readonly ClientMessage[]) =>
+  requests
+    .slice(0, requestsShown)
+    .flatMap((request) =>
+      isQuery(request) ? [] : { batch: summarizeBatch([request]), writer: ownerOf(request.client) },
+    );
+
+function copyOf(operation: OperatorRequest): Extract<ShownCause, { type: 'operate' }>['operation'] {
+  if (operation.type !== 'changeMembership') return operation;
+  return { ...operation, voters: [...operation.voters], learners: [...operation.learners] };
+}
+
+function showEffect<M, S, N>(
+  protocol: ProtocolOutline<M, S, N>,
+  effect: TracedEffect<M, N>,
+): ShownEffect<N> | null {
+  switch (effect.type) {
+    case 'persist':
+    case 'take':
+    case 'ask':
+      return null;
+    case 'send':
+      return { ...effect, to: [...effect.to], message: shownMessage(protocol, effect.message) };
+    default:
+      return effect;
+  }
+}

@@ -1,0 +1,48 @@
+/** The trace: one event per step of a replica. Screens, checkers, exports and replays read only this. */
+import type { ClientMessage, ClientReply, Result } from '#protocols/shared/contract/client.ts';
+import type { Command, StoreCommand } from '#protocols/shared/contract/commands.ts';
+import type { ClientId, ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { JobResult, Job, OperatorRequest, Ticks } from '#protocols/shared/contract/replica.ts';
+
+/** The input of a step. */
+export type TracedCause<M> =
+  | { readonly type: 'start'; readonly incarnation: number; readonly records: number }
+  /** Verified or not: a message that comes after the decision needs no proof. */
+  | { readonly type: 'receive'; readonly from: ReplicaId; readonly message: M }
+  | { readonly type: 'timeout'; readonly timer: string; readonly silentTicks: Ticks }
+  | { readonly type: 'wake'; readonly elapsedTicks: Ticks }
+  | { readonly type: 'request'; readonly requests: readonly ClientMessage[] }
+  | { readonly type: 'operate'; readonly operation: OperatorRequest }
+  | { readonly type: 'answer'; readonly answer: JobResult };
+
+/** An output of a step, with the values that the host drew or counted. */
+export type TracedEffect<M, N> =
+  | { readonly type: 'persist'; readonly records: number }
+  | { readonly type: 'send'; readonly to: readonly ReplicaId[]; readonly message: M }
+  | { readonly type: 'setTimer'; readonly timer: string; readonly ticks: Ticks }
+  | { readonly type: 'cancelTimer'; readonly timer: string }
+  | {
+      readonly type: 'apply';
+      readonly index: number;
+      readonly command: Command | null;
+      readonly writer?: ReplicaId;
+      readonly result: Result;
+    }
+  | { readonly type: 'restore'; readonly index: number }
+  | { readonly type: 'take'; readonly command: StoreCommand; readonly writer: ReplicaId }
+  | { readonly type: 'reply'; readonly to: ClientId; readonly reply: ClientReply }
+  | { readonly type: 'ask'; readonly job: Job }
+  | { readonly type: 'note'; readonly note: N };
+
+export interface TraceEvent<M, N> {
+  readonly replica: ReplicaId;
+  readonly incarnation: number;
+  /** Number within this incarnation, from 1. A jump means that events are missing. */
+  readonly number: number;
+  /** Milliseconds since 1970 on the replica's own machine. */
+  readonly at: number;
+  readonly lamport: number;
+  readonly clock: readonly number[];
+  readonly cause: TracedCause<M>;
+  readonly effects: readonly TracedEffect<M, N>[];
+}

@@ -1,0 +1,44 @@
+/** The functions that a lie can call, and that need the protocol: `digestOf` and `secondProposal`. */
+import * as v from 'valibot';
+import { send } from '#protocols/shared/byzantine/edits.ts';
+import { isSend } from '#protocols/shared/byzantine/liar.ts';
+import type { LiarContext } from '#protocols/shared/checking/behaviour.ts';
+import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
+import { FileError } from '#protocols/shared/contract/sandbox.ts';
+import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
+import { batchSchema } from '#protocols/shared/kit/requests/signed-batch.ts';
+import { digestOf } from '#protocols/shared/slots/messages.ts';
+import { checkedMessage } from './messages.ts';
+
+export type AnyLiar = LiarContext<unknown, unknown, unknown>;
+
+/** By their names in the lie. Each throws a `FileError` without a line if it cannot use `value`. */
+export const lieHelpers = { digestOf: digestFor, secondProposal } as const;
+
+function digestFor(value: unknown, harness: AnyHarness, { state }: AnyLiar): string {
+  if (typeof value === 'string') return sha256Hex(value);
+  const batch = v.safeParse(batchSchema, value);
+  const digest =
+    harness.digestOf?.(value, state) ?? (batch.success ? digestOf(batch.output) : null);
+  if (digest === null) throw new FileError('digestOf needs a batch, a block or a text.', null);
+  return digest;
+}
+
+/** No lie reacts to this event. */
+const noEvent = { type: 'timeout', timer: '' } as const;
+
+/**
+ * The lie that a protocol offers first to a leader tells its victims another version of a proposal. So this gives that
+ * lie one step, in which the replica sends `message` to a victim, and returns the version that the victim would get.
+ */
+function secondProposal(value: unknown, harness: AnyHarness, liar: AnyLiar): unknown {
+  const message = checkedMessage(value, harness.protocol, 'The argument of secondProposal');
+  const what = harness.firstLies?.leader ?? harness.cards[0];
+  const kind = harness.behaviours.find(({ id }) => id === what);
+  const victim = liar.voters.find((id) => id !== liar.self);
+  if (!kind || victim === undefined) return message;
+  const to = [liar.voters.indexOf(victim)];
+  const lie = kind.begin({ what: kind.id, to, with: [], when: null }, liar);
+  const sends = lie(noEvent, () => send([victim], message)).filter(isSend);
+  return sends.findLast((effect) => effect.to.includes(victim))?.message ?? message;
+}

@@ -1,0 +1,117 @@
+/** One life of a lie in the sandbox. It trusts nothing that comes out. */
+import * as v from 'valibot';
+import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
+import { FileError, type FileLife, type Sandbox } from '#protocols/shared/contract/sandbox.ts';
+import { shorten } from '#protocols/shared/contract/words.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import { parseJson } from '#runtime/budget/json.ts';
+import type { LieCall } from './comparison.ts';
+import { lieHelpers, type AnyLiar } from './helpers.ts';
+import { checkedMessage, readyToSign } from './messages.ts';
+import { lieRuntime } from './runtime.ts';
+
+/** Limits on one call of `lie`. The sandbox limits its work and its memory. */
+const callLimits = {
+  /** As many as the lie *Flood* sends. A lie must not make a phone sign without end. */
+  messagesMax: 8,
+  /** Of JSON, beyond so many copies of the honest message: a heartbeat must not grow to megabytes. */
+  extraCharactersMax: 65_536,
+  /** Helpers run outside the sandbox, where nothing counts their work. */
+  helperCallsMax: 16,
+  /** Later prints are dropped, and longer ones are cut. */
+  printsMax: 4,
+  printCharactersMax: 200,
+} as const;
+
+const questionSchema = v.tuple([v.picklist(['digestOf', 'secondProposal', 'print']), v.unknown()]);
+
+export class LieFile {
+  readonly #life: FileLife;
+  readonly #harness: AnyHarness;
+  readonly #liar: AnyLiar;
+  #prints: string[] = [];
+  #helperCalls = 0;
+
+  /** Runs the file from its top. @throws FileError */
+  constructor(source: string, sandbox: Sandbox, harness: AnyHarness, liar: AnyLiar) {
+    const { self, voters } = liar;
+    const me = voters.indexOf(self) + 1;
+    this.#harness = harness;
+    this.#liar = liar;
+    this.#life = sandbox.compile(source, lieRuntime).open(me);
+    this.#guarded(() => {
+      if (this.#call(JSON.stringify({ me, voters })) === 'true') return;
+      throw new FileError('The file declares no function lie(to, message).', 1);
+    });
+  }
+
+  /**
+   * Calls `lie`. A message that it has not changed is `honest` itself.
+   *
+   * @param to the receiver's place on the roster, from 1
+   * @throws FileError. The file is then closed
+   */
+  rewrite(to: number, honest: unknown): LieCall {
+    return this.#guarded(() => {
+      const text = JSON.stringify(honest);
+      const answer = this.#call(`[${to},${text}]`);
+      const sent =
+        answer === `[${text}]` ? [honest] : this.#messagesIn(answer, honest, text.length);
+      return { to, honest, sent, lines: this.#life.lines(), prints: this.#prints.splice(0) };
+    });
+  }
+
+  #messagesIn(answer: string, honest: unknown, honestLength: number): unknown[] {
+    const { messagesMax, extraCharactersMax } = callLimits;
+    if (answer.length > messagesMax * honestLength + extraCharactersMax) {
+      throw new FileError('lie returns far more data than the honest message has.', null);
+    }
+    const values = parsed(answer);
+    if (!Array.isArray(values)) {
+      throw new FileError('lie must return a list: [message] sends it, and [] does not.', null);
+    }
+    if (values.length > messagesMax) {
+      throw new FileError(`lie may return ${messagesMax} messages, not ${values.length}.`, null);
+    }
+    return values.map((value: unknown, i) => {
+      const what = values.length === 1 ? 'What lie returns' : `Item ${i + 1} of the list`;
+      const checked = checkedMessage(value, this.#harness.protocol, what);
+      const message = readyToSign(checked, honest, this.#liar.self);
+      return isSame(message, honest) ? honest : message;
+    });
+  }
+
+  #call(text: string): string {
+    this.#helperCalls = 0;
+    return this.#life.call(text, (question) => JSON.stringify(this.#answer(question)));
+  }
+
+  #answer(question: string): unknown {
+    const { helperCallsMax, printsMax, printCharactersMax } = callLimits;
+    const [name, value] = v.parse(questionSchema, parsed(question));
+    if (name === 'print') {
+      const text = shorten(String(value), printCharactersMax);
+      if (this.#prints.length < printsMax) this.#prints.push(text);
+      return null;
+    }
+    if (++this.#helperCalls > helperCallsMax) {
+      throw new FileError(`One call of lie may use a helper ${helperCallsMax} times.`, null);
+    }
+    return lieHelpers[name](value, this.#harness, this.#liar);
+  }
+
+  /** Makes every error a `FileError` with the line that ran last, because no lie may stop its replica. */
+  #guarded<T>(run: () => T): T {
+    try {
+      return run();
+    } catch (error) {
+      this.#life.close();
+      const known = error instanceof FileError ? error.failure : null;
+      const text = known?.text ?? 'The replica cannot use this value.';
+      throw new FileError(text, known?.line ?? this.#life.line());
+    }
+  }
+}
+
+/** The sandbox gives the empty text for a value that JSON does not have. */
+const parsed = (text: string): unknown => (text === '' ? null : parseJson(text));

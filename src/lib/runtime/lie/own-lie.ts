@@ -1,0 +1,117 @@
+/** A lie that a person has written, as one more line of a protocol's menu. */
+import { editSend, send, victimsOf } from '#protocols/shared/byzantine/edits.ts';
+import { ownLieId, type BehaviourKind, type Lie } from '#protocols/shared/checking/behaviour.ts';
+import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Effect } from '#protocols/shared/contract/replica.ts';
+import { FileError, type FileFailure, type Sandbox } from '#protocols/shared/contract/sandbox.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import {
+  comparisonsOf,
+  hasChanges,
+  isUntouched,
+  type ComparedStep,
+  type LieCall,
+} from './comparison.ts';
+import type { AnyLiar } from './helpers.ts';
+import { LieFile } from './lie-file.ts';
+
+export interface LieObserver {
+  /** Gets all calls of `lie` in one step of the replica `self`, if there were any. */
+  stepped?(self: ReplicaId, calls: readonly LieCall[]): void;
+  /** Gets the types of messages of one step in which the lie has changed something. */
+  changed?(comparisons: readonly ComparedStep[]): void;
+  /** The lie has ended. From now on the replica sends what an honest one would. */
+  failed?(self: ReplicaId, failure: FileFailure): void;
+}
+
+type AnyEffect = Effect<unknown, unknown>;
+
+/** The kind of lie that runs the `source` of its behaviour in `sandbox`. It never throws. */
+export function ownLieKind(
+  harness: AnyHarness,
+  sandbox: Sandbox,
+  observer?: LieObserver,
+): BehaviourKind<unknown, unknown, unknown> {
+  return {
+    id: ownLieId,
+    title: 'Your own lie',
+    forecast: () => 'It does what you wrote.',
+    convictedBy: [],
+    begin(behaviour, liar) {
+      const open = () => new LieFile(behaviour.source ?? '', sandbox, harness, liar);
+      return new WrittenLie(open, liar, victimsOf(behaviour, liar), observer).lie;
+    },
+  };
+}
+
+class WrittenLie {
+  readonly #liar: AnyLiar;
+  readonly #victims: readonly ReplicaId[];
+  readonly #observer: LieObserver | undefined;
+  /** `null` once it has failed. */
+  #file: LieFile | null;
+  /** Of the present step. */
+  #calls: LieCall[] = [];
+
+  constructor(
+    open: () => LieFile,
+    liar: AnyLiar,
+    victims: readonly ReplicaId[],
+    observer: LieObserver | undefined,
+  ) {
+    this.#liar = liar;
+    this.#victims = victims;
+    this.#observer = observer;
+    this.#file = this.#unlessFailed(open);
+  }
+
+  readonly lie: Lie<unknown, unknown> = (event, step) => {
+    const effects = step(event).flatMap((effect) => this.#edit(effect));
+    const calls = this.#calls.splice(0);
+    const { self, voters } = this.#liar;
+    if (calls.length > 0) this.#observer?.stepped?.(self, calls);
+    if (!calls.every(isUntouched)) {
+      this.#observer?.changed?.(comparisonsOf(calls, voters).filter(hasChanges));
+    }
+    return effects;
+  };
+
+  /** An effect that the lie has not changed stays the same object, so that nobody counts it as a lie. */
+  #edit(effect: AnyEffect): readonly AnyEffect[] {
+    let isChanged = false;
+    const edited = editSend(effect, this.#victims, (honest, to) => {
+      // Receivers of equal messages share one effect, so that the host signs once.
+      const groups: { sent: readonly unknown[]; to: ReplicaId[] }[] = [];
+      for (const id of to) {
+        const sent = this.#sentTo(id, honest);
+        isChanged ||= !isUntouched({ honest, sent });
+        const group = groups.find((one) => isSame(one.sent, sent));
+        if (group) group.to.push(id);
+        else groups.push({ sent, to: [id] });
+      }
+      return groups.flatMap((group) => group.sent.flatMap((one) => send(group.to, one)));
+    });
+    return isChanged ? edited : [effect];
+  }
+
+  #sentTo(id: ReplicaId, honest: unknown): readonly unknown[] {
+    const file = this.#file;
+    const to = this.#liar.voters.indexOf(id) + 1;
+    const call = file && this.#unlessFailed(() => file.rewrite(to, honest));
+    if (!call) return [honest];
+    this.#calls.push(call);
+    return call.sent;
+  }
+
+  #unlessFailed<T>(run: () => T): T | null {
+    try {
+      return run();
+    } catch (error) {
+      if (!(error instanceof FileError)) throw error;
+      this.#file = null;
+      this.#observer?.failed?.(this.#liar.self, error.failure);
+      return null;
+    }
+  }
+}

@@ -1,0 +1,89 @@
+/**
+ * Carries frames between two members: an RTCDataChannel or a queue in memory. Ordered and reliable while it is open.
+ * The identity of the other end is only a claim until the handshake has proved it.
+ */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { meshLimits } from './limits.ts';
+import type { MeshKind, LinkPath } from './transport.ts';
+
+export interface Channel {
+  /** The claimed identity of the other end. */
+  readonly peer: MemberId;
+  /** `null` until it is known, some milliseconds after it opened. */
+  readonly path: LinkPath | null;
+  /**
+   * The same text at both ends, and unique to this channel: the DTLS fingerprints of a data channel. The handshake
+   * signs it, so that a signaling server cannot sit in the middle. Empty where nobody could.
+   */
+  readonly binding: string;
+  /** Bytes taken by `send` that have not left yet. */
+  readonly bufferedAmount: number;
+  /**
+   * Synchronous, never throws; on a closed channel the bytes are dropped. The caller must not use `bytes` afterwards.
+   */
+  send(bytes: Uint8Array<ArrayBuffer>): void;
+  /** Replaces the receiver. Messages that came before there was one are handed over first, in order. */
+  onMessage(receive: (bytes: Uint8Array) => void): void;
+  /** Called when `bufferedAmount` has fallen to the bytes given to {@link notifyBelow}. */
+  onDrain(drained: () => void): void;
+  notifyBelow(bytes: number): void;
+  /** Called once when the channel closes, but not after this side's own {@link close}. */
+  onClose(closed: (why: string) => void): void;
+  /** Sends what is still buffered, then closes. */
+  close(): void;
+  /**
+   * How often the network stack at the other end has answered so far, even while its page sleeps. `null`: not known
+   * now. Missing if the channel cannot know.
+   */
+  pulse?(): Promise<number | null>;
+}
+
+/** Makes channels to the other members of a room. */
+export interface ChannelSource {
+  readonly kind: MeshKind;
+  readonly self: MemberId;
+  /**
+   * Starts a channel to `peer`, and gives up an earlier attempt. `dialing` ends in `onChannel` or in `onFailed`.
+   * `unreachable`: nothing was started, because signaling is not available now.
+   */
+  dial(peer: MemberId): 'dialing' | 'unreachable';
+  /** Asks `peer` to dial: of the two, `peer` is the one that dials. */
+  requestDial(peer: MemberId): void;
+  onDialRequest(dialRequested: (peer: MemberId) => void): void;
+  /** Channels dialled by either side, once they are open. */
+  onChannel(opened: (channel: Channel) => void): void;
+  onFailed(failed: (peer: MemberId, why: string) => void): void;
+  /**
+   * When `peer` last made progress towards a channel, on the clock of the links. Before its first step: when any peer
+   * did, since on a slow machine peers wait for each other. Absent if progress cannot be seen.
+   */
+  steppedAt?(peer: MemberId): number;
+  /** Whether a channel to `peer` is open. */
+  has(peer: MemberId): boolean;
+  /** RTCPeerConnections made for `peer` so far. */
+  connections(peer: MemberId): number;
+  /** Closes every channel. */
+  close(): void;
+}
+
+/** Of two members, the one with the lower id dials. So they never dial each other at once. */
+export const dials = (self: MemberId, peer: MemberId): boolean => self < peer;
+
+/** Keeps early messages until there is a receiver, then passes messages on. */
+export class Inlet {
+  #receive: ((bytes: Uint8Array) => void) | null = null;
+  #early: Uint8Array[] = [];
+
+  receive(bytes: Uint8Array): void {
+    if (this.#receive !== null) this.#receive(bytes);
+    else if (this.#early.length < meshLimits.earlyMessagesMax) this.#early.push(bytes);
+  }
+
+  listen(receive: (bytes: Uint8Array) => void): void {
+    this.#receive = receive;
+    const early = this.#early;
+    this.#early = [];
+    // The receiver may change during this loop: a handshake hands over to its link.
+    for (const bytes of early) this.#receive(bytes);
+  }
+}

@@ -1,0 +1,285 @@
+/**
+ * Network faults that a person sets for the links of their own tab. They act between the link, which stays up, and the
+ * protocols, which cannot tell them from real faults. See transport.ts for which faults hit which kind of section.
+ *
+ * Each section has its own chance to be lost, duplicated or reordered. Jitter alone keeps their order.
+ */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
+import {
+  cuts,
+  isDisturbed,
+  isFaulty,
+  noFault,
+  type LinkFault,
+} from '#runtime/controls/link-fault.ts';
+import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
+import { DelayedSections } from './flights.ts';
+import { meshLimits } from './limits.ts';
+import type { LinkStatus, MeshTransport, Section, SectionKind, SendOutcome } from './transport.ts';
+import type { Farewell } from './farewells.ts';
+
+/** Number of sections that each fault has hit since the page was loaded. */
+export interface FaultCounters {
+  readonly dropped: number;
+  readonly delayed: number;
+  readonly duplicated: number;
+  readonly reordered: number;
+}
+
+export interface FaultOptions {
+  readonly clock: Clock;
+  /** In [0, 1). With a seeded generator, the same sends have the same faults. */
+  readonly random?: () => number;
+}
+
+/** One peer's faults and what is in flight to it. */
+interface FaultyLink {
+  /** As this tab's user set them. */
+  own: LinkFault;
+  /** Those in force: this tab's faults, and the cut of a partition. */
+  faults: LinkFault;
+  readonly counters: { -readonly [Name in keyof FaultCounters]: number };
+  readonly flights: DelayedSections;
+  timer: TimerHandle | null;
+}
+
+export class FaultyMesh implements MeshTransport {
+  readonly kind: MeshTransport['kind'];
+  readonly self: MemberId;
+  #links = new Map<MemberId, FaultyLink>();
+  #known = new MemberMap<LinkStatus>();
+  #flightMs = 0;
+  #otherSide: readonly MemberId[] = [];
+  readonly #clock: Clock;
+  readonly #random: () => number;
+
+  constructor(
+    private readonly inner: MeshTransport,
+    { clock, random = Math.random }: FaultOptions,
+  ) {
+    this.kind = inner.kind;
+    this.self = inner.self;
+    this.#clock = clock;
+    this.#random = random;
+    for (const status of inner.links()) this.#known.set(status.peer, status);
+    inner.onLink((status) => this.#onLink(status));
+  }
+
+  /** The faults in force: this tab's own, and the cut of a partition. */
+  faultOf(peer: MemberId): LinkFault {
+    return this.#links.get(peer)?.faults ?? noFault(peer);
+  }
+
+  /** The faults that this tab's user has set, without the cuts of a partition. */
+  get ownFaults(): readonly LinkFault[] {
+    return [...this.#links.values()].map(({ own }) => own).filter(isFaulty);
+  }
+
+  counters(peer: MemberId): FaultCounters {
+    const { dropped, delayed, duplicated, reordered } = this.#linkTo(peer).counters;
+    return { dropped, delayed, duplicated, reordered };
+  }
+
+  /** Replaces the faults of one link. Numbers are rounded and clamped. A shorter delay also holds for what is in flight. */
+  setFault(fault: LinkFault): void {
+    const { peer } = fault;
+    const link = this.#linkTo(peer);
+    const delayBefore = longestDelayOf(link.own);
+    link.own = {
+      ...fault,
+      delayMs: within(fault.delayMs, meshLimits.delayMsMax),
+      jitterMs: within(fault.jitterMs, meshLimits.delayMsMax),
+      loss: within(fault.loss, 1_000),
+      duplicate: within(fault.duplicate, 1_000),
+      reorder: within(fault.reorder, 1_000),
+    };
+    this.#combine();
+    const delay = longestDelayOf(link.own);
+    if (delay >= delayBefore) return;
+    // Sections keep their order, so new ones would wait behind those that have the old delay.
+    link.flights.shortenTo(this.#flightMs + delay);
+    this.#scheduleDelivery(peer, link);
+  }
+
+  /** A partition cuts the links to `peers` both ways, whatever their own faults are. Returns whether this is a change. */
+  setOtherSide(peers: readonly MemberId[]): boolean {
+    if (peers.join() === this.#otherSide.join()) return false;
+    this.#otherSide = peers;
+    this.#combine();
+    return true;
+  }
+
+  /** Ends this tab's faults. Sections that a fault has delayed arrive now, in order. The delay of the pace stays. */
+  heal(): void {
+    for (const peer of this.#links.keys()) this.setFault(noFault(peer));
+  }
+
+  /**
+   * Sets the delay of all messages, so that people can follow them. It belongs to the timing profile and is no fault.
+   */
+  setFlight(flightMs: number): void {
+    this.#flightMs = within(flightMs, meshLimits.delayMsMax);
+  }
+
+  send(to: MemberId, sections: readonly Section[]): SendOutcome {
+    const link = this.#links.get(to);
+    if (this.#flightMs === 0 && (link === undefined || isQuiet(link))) {
+      return this.inner.send(to, sections);
+    }
+    return this.#sendFaulty(to, sections);
+  }
+
+  idle(to: MemberId): boolean {
+    const link = this.#links.get(to);
+    const isCut = link !== undefined && cuts(link.faults, 'out');
+    return !isCut && this.inner.idle(to);
+  }
+
+  links(): readonly LinkStatus[] {
+    return this.inner.links();
+  }
+
+  onSections(receive: (from: MemberId, sections: readonly Section[]) => void): void {
+    this.inner.onSections((from, sections) => {
+      const link = this.#links.get(from);
+      if (!link || !cuts(link.faults, 'in')) return receive(from, sections);
+      const passed = sections.filter(({ kind }) => passes(kind));
+      link.counters.dropped += sections.length - passed.length;
+      if (passed.length > 0) receive(from, passed);
+    });
+  }
+
+  onLink(changed: (status: LinkStatus) => void): void {
+    this.inner.onLink(changed);
+  }
+
+  leave(reason: Farewell): void {
+    for (const link of this.#links.values()) this.#dropInFlight(link);
+    this.inner.leave(reason);
+  }
+
+  #chance(perMille: number): boolean {
+    return this.#random() < perMille / 1_000;
+  }
+
+  #combine(): void {
+    for (const link of this.#links.values()) link.faults = link.own;
+    for (const peer of this.#otherSide) {
+      const link = this.#linkTo(peer);
+      link.faults = { ...link.own, cut: 'both' };
+    }
+  }
+
+  #sendFaulty(to: MemberId, sections: readonly Section[]): SendOutcome {
+    const link = this.#linkTo(to);
+    const now: Section[] = [];
+    for (const section of sections) {
+      if (passes(section.kind)) now.push(section);
+      else if (cuts(link.faults, 'out')) link.counters.dropped++;
+      else if (section.kind === 'trace') now.push(section);
+      else if (this.#chance(link.faults.loss)) link.counters.dropped++;
+      else this.#sendWithCopy(link, section, now);
+    }
+    this.#scheduleDelivery(to, link);
+    if (now.length > 0) return this.inner.send(to, now);
+    // To the sender, a section lost or in flight looks like one that left.
+    const state = this.#known.get(to)?.state;
+    return state === 'up' || state === 'suspect' ? 'queued' : 'no-link';
+  }
+
+  /** Puts the section, and perhaps a copy, into flight, or into `now` if there is no delay. */
+  #sendWithCopy(link: FaultyLink, section: Section, now: Section[]): void {
+    this.#sendDelayed(link, section, now);
+    if (!this.#chance(link.faults.duplicate)) return;
+    link.counters.duplicated++;
+    // A receiver may transfer the bytes, so a copy needs its own.
+    this.#sendDelayed(link, { kind: section.kind, bytes: section.bytes.slice() }, now);
+  }
+
+  #sendDelayed(link: FaultyLink, section: Section, now: Section[]): void {
+    const { delayMs, jitterMs, reorder } = link.faults;
+    const { flights, counters } = link;
+    const at = this.#clock.now();
+    const flight = this.#flightMs + delayMs + jitterMs * this.#random();
+    const held = this.#chance(reorder) ? 1 + meshLimits.reorderHoldMs * this.#random() : 0;
+    const arrivesAt = flights.arrivalOf(at, flight);
+    // Unless an earlier section is due already, and only waits for its timer.
+    if (arrivesAt + held <= at && (flights.nextDueAt ?? Infinity) > at) {
+      now.push(section);
+      return;
+    }
+    const order = held > 0 ? 'late' : 'in-order';
+    const dueAt = arrivesAt + held;
+    if (!flights.add({ section, sentAt: at, dueAt }, order)) {
+      counters.dropped++;
+      return;
+    }
+    if (flight > 0) counters.delayed++;
+    if (held > 0) counters.reordered++;
+  }
+
+  #scheduleDelivery(to: MemberId, link: FaultyLink): void {
+    const { nextDueAt } = link.flights;
+    if (link.timer !== null) this.#clock.clear(link.timer);
+    link.timer = null;
+    if (nextDueAt === null) return;
+    const wait = Math.max(0, nextDueAt - this.#clock.now());
+    link.timer = this.#clock.setTimeout(() => this.#deliverDue(to, link), wait);
+  }
+
+  #deliverDue(to: MemberId, link: FaultyLink): void {
+    link.timer = null;
+    const due = link.flights.removeDue(this.#clock.now());
+    // A cut also loses what is in flight.
+    if (cuts(link.faults, 'out')) link.counters.dropped += due.length;
+    else if (due.length > 0) this.inner.send(to, due);
+    this.#scheduleDelivery(to, link);
+  }
+
+  /** Sections in flight to a closed page do not reach the next page. */
+  #onLink(status: LinkStatus): void {
+    const before = this.#known.get(status.peer);
+    this.#known.set(status.peer, status);
+    const link = this.#links.get(status.peer);
+    if (link === undefined) return;
+    if (status.state === 'down' || before?.incarnation !== status.incarnation)
+      this.#dropInFlight(link);
+  }
+
+  #dropInFlight(link: FaultyLink): void {
+    link.counters.dropped += link.flights.dropAll();
+    if (link.timer !== null) this.#clock.clear(link.timer);
+    link.timer = null;
+  }
+
+  #linkTo(peer: MemberId): FaultyLink {
+    const known = this.#links.get(peer);
+    if (known !== undefined) return known;
+    const counters = { dropped: 0, delayed: 0, duplicated: 0, reordered: 0 };
+    const link: FaultyLink = {
+      own: noFault(peer),
+      faults: noFault(peer),
+      counters,
+      flights: new DelayedSections(),
+      timer: null,
+    };
+    this.#links.set(peer, link);
+    return link;
+  }
+}
+
+/** Kinds that no fault hits: room control and relayed messages. */
+const passes = (kind: SectionKind): boolean =>
+  kind === 'room' || kind === 'relayed' || kind === 'relayedTrace';
+
+const longestDelayOf = ({ delayMs, jitterMs, reorder }: LinkFault): number =>
+  delayMs + jitterMs + (reorder > 0 ? 1 + meshLimits.reorderHoldMs : 0);
+
+/** No fault acts on what is sent, and nothing is in flight. */
+function isQuiet({ faults, flights }: FaultyLink): boolean {
+  return flights.size === 0 && !cuts(faults, 'out') && !isDisturbed(faults);
+}
+
+const within = (value: number, max: number): number =>
+  Number.isFinite(value) ? Math.min(max, Math.max(0, Math.round(value))) : 0;

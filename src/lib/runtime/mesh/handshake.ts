@@ -1,0 +1,180 @@
+/**
+ * One handshake on one channel: hello, proof, ready. It ends once: either both sides have proved their keys, or there
+ * is a reason why not.
+ */
+import {
+  decodeHello,
+  decodeProof,
+  encodeHello,
+  encodeProof,
+  newHello,
+  proofMessage,
+  type Admits,
+  type Hello,
+  type Introduction,
+  type MeshMember,
+  type HelloSigner,
+  type HelloVerifier,
+} from './hello.ts';
+import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
+import type { Channel } from './channel.ts';
+import { bye, byeReason } from './control.ts';
+import type { Farewell } from './farewells.ts';
+import { frameType } from './framing.ts';
+import { meshLimits } from './limits.ts';
+
+/** What all handshakes of this member share. */
+export interface HandshakeOptions {
+  readonly room: string;
+  readonly signer: HelloSigner;
+  readonly verify: HelloVerifier;
+  readonly incarnation: number;
+  readonly admits: Admits;
+  /** Clock for the time limit. */
+  readonly clock: Clock;
+}
+
+export type HandshakeResult =
+  | { readonly type: 'proved'; readonly member: MeshMember }
+  /** `never`: another try would fail in the same way. */
+  | { readonly type: 'refused'; readonly why: string; readonly retry: 'later' | 'never' };
+
+export class Handshake {
+  readonly #self: Hello;
+  #introduction: Introduction | null = null;
+  #ended = false;
+  #proofSeen = false;
+  #proofGood = false;
+  #ready = false;
+  #timer: TimerHandle;
+
+  constructor(
+    private readonly channel: Channel,
+    private readonly options: HandshakeOptions,
+    private readonly done: (result: HandshakeResult) => void,
+  ) {
+    this.#self = newHello(options.signer.publicKey, options);
+    this.#timer = this.#limit();
+  }
+
+  /** Early frames of the other end are handled at once, so `done` may be called before this returns. */
+  begin(): void {
+    this.channel.onClose((why) => this.#end({ type: 'refused', why, retry: 'later' }));
+    this.channel.send(encodeHello(this.#self));
+    this.channel.onMessage((frame) => this.#receive(frame));
+  }
+
+  get path(): Channel['path'] {
+    return this.channel.path;
+  }
+
+  /** Closes the channel without a result, because another one replaces it. */
+  abandon(): void {
+    if (this.#ended) return;
+    this.#finish();
+    this.channel.close();
+  }
+
+  #limit(): TimerHandle {
+    const late = (): void => this.#refuse('it did not introduce itself in time');
+    return this.options.clock.setTimeout(late, meshLimits.stepTimeoutMs);
+  }
+
+  /** The other end has taken a step, so the time limit starts again. This happens at most twice. */
+  #goOn(): void {
+    this.options.clock.clear(this.#timer);
+    this.#timer = this.#limit();
+  }
+
+  #receive(frame: Uint8Array): void {
+    if (this.#ended) return;
+    switch (frame[0]) {
+      case frameType.hello:
+        return this.#onHello(frame);
+      case frameType.proof:
+        return void this.#onProof(frame);
+      case frameType.ready:
+        this.#ready = true;
+        return this.#settle();
+      case frameType.bye:
+        // The sender has not proved its key, so it may be anybody: show the reason, but try again later.
+        return this.#onBye(byeReason(frame));
+      default:
+        return this.#refuse('it spoke before it introduced itself');
+    }
+  }
+
+  #onBye(reason: Farewell | null): void {
+    this.channel.close();
+    this.#end({
+      type: 'refused',
+      why: `it refused: ${reason ?? 'no reason given'}`,
+      retry: 'later',
+    });
+  }
+
+  #onHello(frame: Uint8Array): void {
+    const peer = decodeHello(frame);
+    if (peer === null || this.#introduction !== null) return this.#refuse('malformed hello');
+    if (peer.id !== this.channel.peer) {
+      return this.#refuse('it is not the member it was introduced as');
+    }
+    const admitted = this.options.admits(peer);
+    if (admitted !== true) return this.#refuse(admitted, 'never');
+    this.#introduction = {
+      room: this.options.room,
+      binding: this.channel.binding,
+      self: this.#self,
+      peer,
+    };
+    this.#goOn();
+    void this.#prove(this.#introduction);
+  }
+
+  async #prove(introduction: Introduction): Promise<void> {
+    const signature = await this.options.signer.sign(proofMessage(introduction, this.#self.id));
+    if (!this.#ended) this.channel.send(encodeProof(signature));
+  }
+
+  async #onProof(frame: Uint8Array): Promise<void> {
+    const introduction = this.#introduction;
+    const signature = decodeProof(frame);
+    if (introduction === null || signature === null || this.#proofSeen) {
+      return this.#refuse('malformed proof');
+    }
+    this.#proofSeen = true;
+    this.#goOn();
+    const { peer } = introduction;
+    const message = proofMessage(introduction, peer.id);
+    const good = await this.options.verify(peer.publicKey, message, signature);
+    if (this.#ended) return;
+    if (!good) return this.#refuse('it could not prove its key');
+    this.#proofGood = true;
+    this.channel.send(new Uint8Array([frameType.ready]));
+    this.#settle();
+  }
+
+  #settle(): void {
+    if (!this.#ready || !this.#proofGood || this.#introduction === null) return;
+    const { id, publicKey, incarnation } = this.#introduction.peer;
+    this.#end({ type: 'proved', member: { id, publicKey, incarnation } });
+  }
+
+  #refuse(why: Farewell, retry: 'later' | 'never' = 'later'): void {
+    if (this.#ended) return;
+    this.channel.send(bye(why));
+    this.channel.close();
+    this.#end({ type: 'refused', why, retry });
+  }
+
+  #end(result: HandshakeResult): void {
+    if (this.#ended) return;
+    this.#finish();
+    this.done(result);
+  }
+
+  #finish(): void {
+    this.#ended = true;
+    this.options.clock.clear(this.#timer);
+  }
+}

@@ -1,0 +1,331 @@
+/**
+ * One link to a member that has proved its key, over one channel. It sends urgent frames first and watches the
+ * heartbeats. It notices when the other side is silent or gone, and when only this page itself has slept.
+ */
+import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
+import type { Channel } from './channel.ts';
+import { beat, beatId, bye, byeReason } from './control.ts';
+import {
+  frameType,
+  packSections,
+  unpackSections,
+  type Assembler,
+  type Assemblers,
+} from './framing.ts';
+import type { MeshMember } from './hello.ts';
+import { meshLimits } from './limits.ts';
+import { laneOf, lanes, LinkOutbox, type Lane } from './outbox.ts';
+import { Pulse } from './pulse.ts';
+import { RoundTrip } from './round-trip.ts';
+import type { LinkMeter, Section, SendOutcome } from './transport.ts';
+import type { Farewell } from './farewells.ts';
+
+export interface LinkEvents {
+  /** The sections share memory with the frame they came in. */
+  sections(sections: readonly Section[]): void;
+  /** `up` and `suspect` alternate. */
+  changed(): void;
+  /** Last event of a link. `said-bye`: it left on purpose. */
+  ended(how: 'failed' | 'said-bye', why: string): void;
+}
+
+/** What the links of one mesh share. */
+export interface LinkContext {
+  readonly clock: Clock;
+  readonly meter: LinkMeter;
+  readonly assemblers: Assemblers;
+}
+
+export const unmetered: LinkMeter = { count: () => true, refuse: () => undefined };
+
+/** The move to a better channel: frames on the new one wait for the last frame of the old one. */
+interface Move {
+  readonly from: Channel;
+  held: Uint8Array[];
+  heldBytes: number;
+  readonly timer: TimerHandle;
+}
+
+export interface Look {
+  /** Whether this page itself has run on time since the last check. */
+  readonly pace: 'on-time' | 'late';
+  /** One of {@link meshLimits.heartbeatMs}. */
+  readonly heartbeatMs: number;
+}
+
+export class Link {
+  #state: 'up' | 'suspect' | 'ended' = 'up';
+  readonly #outbox: LinkOutbox;
+  readonly #assembler: Assembler;
+  readonly #meter: LinkMeter;
+  private readonly clock: Clock;
+  readonly since: number;
+  #heardAt: number;
+  #sentAt: number;
+  readonly #roundTrip: RoundTrip;
+  readonly #pulse: Pulse;
+  #oversized = 0;
+  receivedFrames = 0;
+  badFrames = 0;
+  #move: Move | null = null;
+  /** The other end has moved before this one. */
+  #othersMoved = false;
+
+  constructor(
+    readonly member: MeshMember,
+    private channel: Channel,
+    { clock, meter, assemblers }: LinkContext,
+    private readonly events: LinkEvents,
+  ) {
+    this.clock = clock;
+    this.#meter = meter;
+    this.#assembler = assemblers.create();
+    this.#outbox = new LinkOutbox(channel);
+    this.#pulse = new Pulse(clock);
+    this.since = clock.now();
+    this.#heardAt = this.since;
+    this.#sentAt = this.since;
+    this.#roundTrip = new RoundTrip(clock);
+    channel.onClose((why) => this.#end('failed', why));
+    channel.onMessage((frame) => this.#receive(frame));
+  }
+
+  get path(): Channel['path'] {
+    return this.channel.path;
+  }
+
+  /**
+   * Moves to `channel`, which leads to the same page of the same member. No frame is lost or reordered: each end marks
+   * its last frame on the old channel, and frames on the new one wait for that mark.
+   */
+  moveTo(channel: Channel): void {
+    const from = this.channel;
+    this.#endMove();
+    const timer = this.clock.setTimeout(() => this.#endMove(), meshLimits.moveTimeoutMs);
+    this.#move = { from, held: [], heldBytes: 0, timer };
+    this.channel = channel;
+    from.onClose(() => this.#endMove());
+    channel.onClose((why) => this.#end('failed', why));
+    channel.onMessage((frame) => this.#hold(frame));
+    from.send(new Uint8Array([frameType.moved]));
+    this.#outbox.moveTo(channel);
+    if (this.#othersMoved) this.#endMove();
+    this.events.changed();
+  }
+
+  get state(): 'up' | 'suspect' | 'ended' {
+    return this.#state;
+  }
+
+  /** Milliseconds since the last frame came. */
+  get silentMs(): number {
+    return this.clock.now() - this.#heardAt;
+  }
+
+  /** Whether the network stack at the other end answers while its page is silent. */
+  get deviceAnswers(): boolean {
+    return this.#isSilent && this.#pulse.beats;
+  }
+
+  /** Silent long enough to check its network stack. A suspect link stays so even if our own check was late. */
+  get #isSilent(): boolean {
+    return this.#state === 'suspect' || this.silentMs >= meshLimits.pulseAfterMs;
+  }
+
+  /** The last measurement; `null` before the first. */
+  get roundTripMs(): number | null {
+    return this.#roundTrip.ms;
+  }
+
+  get bufferedBytes(): number {
+    return this.#outbox.bufferedBytes;
+  }
+
+  get sentFrames(): number {
+    return this.#outbox.sentFrames;
+  }
+
+  /** Frames dropped from full queues, and sends with a section that was too large. */
+  get droppedFrames(): number {
+    return this.#outbox.droppedFrames + this.#oversized;
+  }
+
+  get idle(): boolean {
+    return this.#state !== 'ended' && this.#outbox.idle;
+  }
+
+  /** If nothing is queued, the frame is on the channel when this returns. */
+  send(sections: readonly Section[]): SendOutcome {
+    if (this.#state === 'ended') return 'no-link';
+    if (sections.some(({ bytes }) => bytes.byteLength > meshLimits.sectionBytesMax)) {
+      this.#oversized++;
+      return 'no-link';
+    }
+    this.#sentAt = this.clock.now();
+    let outcome: SendOutcome = 'queued';
+    for (const lane of lanes) {
+      const mine = only(sections, lane);
+      if (mine.length === 0) continue;
+      const answer = this.#outbox.push(lane, packSections(mine));
+      // A waiting trace must not slow down the sections sent with it.
+      if (lane !== 'trace' || mine === sections) outcome = worse(outcome, answer);
+    }
+    return outcome;
+  }
+
+  /** Returns the number of the ping. */
+  ping(): number {
+    this.#sentAt = this.clock.now();
+    const id = this.#roundTrip.ask();
+    this.#outbox.pushControl(beat('ping', id));
+    return id;
+  }
+
+  /**
+   * Calls `dead` unless the other side answers this ping within {@link meshLimits.probeMs} on the clock `patience`.
+   * Earlier frames that were still queued do not count.
+   */
+  probe(patience: Clock, dead: () => void): void {
+    const id = this.ping();
+    patience.setTimeout(() => {
+      if (this.#state !== 'ended' && !this.#roundTrip.hasAnswered(id)) dead();
+    }, meshLimits.probeMs);
+  }
+
+  /** To be called every {@link meshLimits.tickMs}. */
+  tick({ pace, heartbeatMs }: Look): void {
+    if (this.#state === 'ended') return;
+    const now = this.clock.now();
+    // This page slept and heard nothing. Frames that came meanwhile may still be queued.
+    if (pace === 'late') this.#heardAt = now;
+    const silent = now - this.#heardAt;
+    if (this.#isSilent) this.#pulse.look(this.channel);
+    const patience = this.#pulse.beats ? meshLimits.asleepMsMax : meshLimits.downAfterMs;
+    if (silent >= patience) {
+      this.channel.close();
+      return this.#end('failed', `silent for ${Math.round(silent / 1000)} s`);
+    }
+    if (silent >= meshLimits.suspectAfterMs && this.#state === 'up') {
+      this.#state = 'suspect';
+      this.events.changed();
+    }
+    const quiet = now - this.#sentAt >= heartbeatMs;
+    if (quiet || this.#roundTrip.due) this.ping();
+    this.#outbox.pump();
+  }
+
+  /** Tells the other side why, and closes; no event follows. */
+  leave(reason: Farewell): void {
+    if (this.#state === 'ended') return;
+    this.#close();
+    this.channel.send(bye(reason));
+    this.channel.close();
+  }
+
+  /** Closes without a bye, because another link has taken its place. No event follows. */
+  abandon(): void {
+    if (this.#state === 'ended') return;
+    this.#close();
+    this.channel.close();
+  }
+
+  #hold(frame: Uint8Array): void {
+    if (this.#move === null) return this.#receive(frame);
+    this.#move.held.push(frame);
+    // Even an empty frame takes memory.
+    this.#move.heldBytes += Math.max(frame.byteLength, 256);
+    if (this.#move.heldBytes > meshLimits.queueBytesMax) this.#endMove();
+  }
+
+  /** Ends the move: closes the old channel and receives the frames that waited. */
+  #endMove(): void {
+    const move = this.#move;
+    if (move === null) return;
+    this.#move = null;
+    this.#othersMoved = false;
+    this.clock.clear(move.timer);
+    move.from.close();
+    for (const frame of move.held) this.#receive(frame);
+  }
+
+  #receive(frame: Uint8Array): void {
+    if (this.#state === 'ended') return;
+    this.receivedFrames++;
+    this.#heardAt = this.clock.now();
+    if (this.#state === 'suspect') {
+      this.#state = 'up';
+      this.events.changed();
+    }
+    const { id } = this.member;
+    if (frame.byteLength <= meshLimits.frameBytesMax) {
+      const hasSections = frame[0] === frameType.sections || frame[0] === frameType.chunk;
+      if (!this.#meter.count(id, hasSections ? 'frame' : 'control', frame.byteLength)) return;
+      if (this.#understand(frame)) return;
+    }
+    this.badFrames++;
+    this.#meter.refuse(id);
+  }
+
+  /** `false` when malformed. */
+  #understand(frame: Uint8Array): boolean {
+    switch (frame[0]) {
+      case frameType.sections: {
+        const sections = unpackSections(frame);
+        if (sections !== null) this.events.sections(sections);
+        return sections !== null;
+      }
+      case frameType.chunk: {
+        const assembly = this.#assembler.add(frame);
+        if (assembly.type === 'section') this.events.sections([assembly.section]);
+        return assembly.type !== 'malformed';
+      }
+      case frameType.ping: {
+        const id = beatId(frame);
+        if (id === null) return false;
+        // The pong also shows that we live, so of two idle sides only one sends pings.
+        this.#sentAt = this.clock.now();
+        this.#outbox.pushControl(beat('pong', id));
+        return true;
+      }
+      case frameType.pong: {
+        const id = beatId(frame);
+        if (id !== null) this.#roundTrip.answer(id);
+        return id !== null;
+      }
+      case frameType.moved:
+        this.#othersMoved = this.#move === null;
+        this.#endMove();
+        return frame.byteLength === 1;
+      case frameType.bye: {
+        const reason = byeReason(frame);
+        if (reason === null) return false;
+        this.channel.close();
+        this.#end('said-bye', reason);
+        return true;
+      }
+      default:
+        return false;
+    }
+  }
+
+  #close(): void {
+    this.#state = 'ended';
+    this.#endMove();
+    this.#assembler.close();
+  }
+
+  #end(how: 'failed' | 'said-bye', why: string): void {
+    if (this.#state === 'ended') return;
+    this.#close();
+    this.events.ended(how, why);
+  }
+}
+
+/** The sections of one lane; the same array if all of them are, as usual. */
+function only(sections: readonly Section[], lane: Lane): readonly Section[] {
+  const belongs = ({ kind }: Section): boolean => laneOf(kind) === lane;
+  return sections.every(belongs) ? sections : sections.filter(belongs);
+}
+
+const worse = (one: SendOutcome, other: SendOutcome): SendOutcome =>
+  one === 'backpressure' ? one : other;

@@ -1,0 +1,329 @@
+/**
+ * One other member in the mesh: announced or not, being dialled, in a handshake, linked, or waiting for a redial. An
+ * existing link is replaced only after a successful handshake.
+ */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
+import { dials, type Channel, type ChannelSource } from './channel.ts';
+import type { Assemblers } from './framing.ts';
+import { Handshake, type HandshakeOptions, type HandshakeResult } from './handshake.ts';
+import type { MeshMember } from './hello.ts';
+import { meshLimits } from './limits.ts';
+import { Link, type Look } from './link.ts';
+import type {
+  LinkState,
+  LinkStatus,
+  LinkMeter,
+  LinkPath,
+  Section,
+  SendOutcome,
+} from './transport.ts';
+import type { Farewell } from './farewells.ts';
+
+export interface PeerContext {
+  readonly source: ChannelSource;
+  readonly meter: LinkMeter;
+  readonly assemblers: Assemblers;
+  readonly handshake: HandshakeOptions;
+  readonly clock: Clock;
+  /** In [0, 1): spreads the redials of a whole room. */
+  readonly random: () => number;
+  sections(from: MemberId, sections: readonly Section[]): void;
+  changed(status: LinkStatus): void;
+}
+
+export class Peer {
+  /** Whether the signaling server says that it is present. Only then is it dialled. */
+  #present = false;
+  #link: Link | null = null;
+  #handshake: Handshake | null = null;
+  #dialledAt: number | null = null;
+  #announcedAt = -Infinity;
+  #failures = 0;
+  #redial: TimerHandle | null = null;
+  /** Highest incarnation proved. Older pages of this member are refused. */
+  #incarnation = 0;
+  #member: MeshMember | null = null;
+  #why = 'not introduced yet';
+  #told: LinkState = 'down';
+  #toldPath: LinkPath | null = null;
+  #toldAnswers = false;
+  /** Counters of closed links. */
+  #past = { sentFrames: 0, receivedFrames: 0, badFrames: 0, droppedFrames: 0 };
+
+  constructor(
+    readonly id: MemberId,
+    private readonly context: PeerContext,
+  ) {}
+
+  /** The last identity proved. */
+  get member(): MeshMember | null {
+    return this.#member;
+  }
+
+  /** Whether it can be forgotten without loss. */
+  get isForgettable(): boolean {
+    return !this.#present && this.#link === null && this.#handshake === null;
+  }
+
+  announce(): void {
+    this.#present = true;
+    this.#announcedAt = this.#now();
+    this.#failures = 0;
+    // A reloaded page has no link, so it dials or asks to be dialled.
+    if (this.#link === null) this.#dialAnew();
+  }
+
+  /** The peer has no link to us and asks to be dialled. It may be a new page whose old one never said bye. */
+  dialRequested(): void {
+    this.#present = true;
+    // A dial that began after the last announcement already goes to the page that asks.
+    const dialling = this.#dialledAt !== null && this.#dialledAt >= this.#announcedAt;
+    if (!dialling) this.#dialAnew();
+  }
+
+  /** After sleep or a change of network: replaces the link, either at once or only if it does not answer. */
+  restart(how: 'at once' | 'unless it lives'): void {
+    const link = this.#link;
+    if (how === 'at once' || (link === null && this.#dialledAt === null)) {
+      if (this.#present) this.#dialAnew();
+      return;
+    }
+    const patience = this.context.handshake.clock;
+    if (link === null) return this.#probeDial(patience);
+    link.probe(patience, () => {
+      if (link === this.#link) this.#dialAnew();
+    });
+  }
+
+  /**
+   * A busy page may wrongly think that it slept. So a dial that makes progress is not restarted: otherwise none would
+   * ever finish.
+   */
+  #probeDial(patience: Clock): void {
+    const { source } = this.context;
+    const dialledAt = this.#dialledAt;
+    const steppedAt = source.steppedAt?.(this.id);
+    patience.setTimeout(() => {
+      const goesOn = this.#dialledAt !== dialledAt || source.steppedAt?.(this.id) !== steppedAt;
+      if (this.#present && !goesOn) this.#dialAnew();
+    }, meshLimits.probeMs);
+  }
+
+  withdraw(): void {
+    this.#present = false;
+    this.#cancelRedial();
+    this.#tell();
+  }
+
+  opened(channel: Channel): void {
+    // A relayed channel must not interrupt the handshake on a direct one.
+    if (isRelayed(channel) && this.#handshake !== null && !isRelayed(this.#handshake)) {
+      return channel.close();
+    }
+    this.#dialledAt = null;
+    this.#cancelRedial();
+    this.#handshake?.abandon();
+    const options = {
+      ...this.context.handshake,
+      admits: (member: MeshMember) => this.#admits(member),
+    };
+    this.#handshake = new Handshake(channel, options, (result) => this.#shaken(channel, result));
+    this.#handshake.begin();
+    this.#tell();
+  }
+
+  dialFailed(why: string): void {
+    this.#dialledAt = null;
+    this.#failed(why);
+  }
+
+  send(sections: readonly Section[]): SendOutcome {
+    return this.#link === null ? 'no-link' : this.#link.send(sections);
+  }
+
+  get idle(): boolean {
+    return this.#link?.idle === true;
+  }
+
+  tick(look: Look): void {
+    this.#link?.tick(look);
+    this.#tell();
+  }
+
+  /** Says bye. The peer is not dialled until it is announced again. */
+  leave(reason: Farewell): void {
+    this.#present = false;
+    this.#cancelRedial();
+    this.#handshake?.abandon();
+    this.#handshake = null;
+    this.#retire()?.leave(reason);
+    this.#why = reason;
+    this.#tell();
+  }
+
+  status(): LinkStatus {
+    const link = this.#link;
+    const state = this.#state();
+    const past = this.#past;
+    return {
+      peer: this.id,
+      state,
+      why: state === 'up' ? '' : state === 'suspect' ? 'silent for a while' : this.#why,
+      path: link?.path ?? null,
+      incarnation: this.#incarnation,
+      since: link?.since ?? null,
+      deviceAnswers: link?.deviceAnswers ?? false,
+      roundTripMs: link?.roundTripMs ?? null,
+      bufferedBytes: link?.bufferedBytes ?? 0,
+      sentFrames: past.sentFrames + (link?.sentFrames ?? 0),
+      receivedFrames: past.receivedFrames + (link?.receivedFrames ?? 0),
+      badFrames: past.badFrames + (link?.badFrames ?? 0),
+      droppedFrames: past.droppedFrames + (link?.droppedFrames ?? 0),
+      connections: this.context.source.connections(this.id),
+    };
+  }
+
+  #state(): LinkState {
+    if (this.#link !== null) return this.#link.state === 'suspect' ? 'suspect' : 'up';
+    if (this.#handshake !== null || this.#dialledAt !== null) return 'connecting';
+    // Waiting for the peer's first dial also counts as connecting.
+    return this.#present && this.#failures === 0 && !this.#dials() ? 'connecting' : 'down';
+  }
+
+  #admits(member: MeshMember): true | Farewell {
+    if (member.incarnation < this.#incarnation) return 'a newer page of this member is linked';
+    return this.context.handshake.admits(member);
+  }
+
+  #shaken(channel: Channel, result: HandshakeResult): void {
+    this.#handshake = null;
+    if (result.type === 'refused') {
+      if (result.retry === 'never') this.#present = false;
+      return this.#failed(result.why);
+    }
+    const { member } = result;
+    const standing = this.#link?.member.incarnation === member.incarnation ? this.#link : null;
+    if (standing && isRelayed(standing) && !isRelayed(channel)) return standing.moveTo(channel);
+    // Ignore everything from the old page, even frames still in flight.
+    this.#retire()?.abandon();
+    this.#cancelRedial();
+    this.#failures = 0;
+    this.#incarnation = member.incarnation;
+    this.#member = member;
+    // A working link proves that the peer is present, whatever the server says.
+    this.#present = true;
+    this.#link = new Link(member, channel, this.context, {
+      sections: (sections) => this.context.sections(this.id, sections),
+      changed: () => this.#tell(),
+      ended: (how, why) => this.#ended(how, why),
+    });
+    this.#told = 'connecting';
+    this.#tell();
+  }
+
+  #ended(how: 'failed' | 'said-bye', why: string): void {
+    this.#retire();
+    // The next page may arrive before the old page's goodbye.
+    const returning = this.#handshake !== null || this.#dialledAt !== null;
+    if (how === 'failed' || returning) return this.#failed(why);
+    this.#present = false;
+    this.#why = `it said goodbye: ${why}`;
+    this.#tell();
+  }
+
+  #failed(why: string): void {
+    if (this.#link === null) this.#why = why;
+    this.#failures++;
+    this.#scheduleRedial();
+    this.#tell();
+  }
+
+  #dials(): boolean {
+    return dials(this.context.source.self, this.id);
+  }
+
+  /** Dials even if there is a link, but not during a handshake or right after another dial. */
+  #dialAnew(): void {
+    const age = this.#now() - (this.#dialledAt ?? -Infinity);
+    if (this.#handshake === null && age > meshLimits.redialFreshMs) this.#dial();
+    this.#tell();
+  }
+
+  #dial(): void {
+    this.#cancelRedial();
+    if (!this.#dials()) return this.#requestDial();
+    this.#dialledAt = this.#now();
+    if (this.context.source.dial(this.id) === 'unreachable') {
+      this.dialFailed('nobody can introduce us now');
+    }
+  }
+
+  /** The request can get lost, and the peer may believe that this member has left. So it has a time limit too. */
+  #requestDial(): void {
+    const { source, clock } = this.context;
+    source.requestDial(this.id);
+    if (this.#link !== null) return;
+    const wait = (steppedAt: number | undefined): void => {
+      this.#redial = clock.setTimeout(() => {
+        this.#redial = null;
+        const stepped = source.steppedAt?.(this.id);
+        if (stepped === steppedAt) this.#failed('it has not dialled');
+        else wait(stepped);
+      }, meshLimits.connectTimeoutMs);
+    };
+    wait(source.steppedAt?.(this.id));
+  }
+
+  /** The side that dials tries again soon. The other side asks only if that does not come. */
+  #scheduleRedial(): void {
+    this.#cancelRedial();
+    if (!this.#present || this.#link !== null) return;
+    const doubled = meshLimits.redialFirstMs * 2 ** Math.min(this.#failures - 1, 10);
+    const longest = meshLimits.redialMaxMs;
+    const pause =
+      (this.#dials() ? Math.min(longest, doubled) : longest) * (0.75 + 0.5 * this.context.random());
+    this.#redial = this.context.clock.setTimeout(() => {
+      this.#redial = null;
+      if (this.#handshake === null && this.#dialledAt === null) this.#dial();
+      this.#tell();
+    }, pause);
+  }
+
+  /** Takes the link out of use and keeps its counters. */
+  #retire(): Link | null {
+    const link = this.#link;
+    this.#link = null;
+    if (link === null) return null;
+    this.#past.sentFrames += link.sentFrames;
+    this.#past.receivedFrames += link.receivedFrames;
+    this.#past.badFrames += link.badFrames;
+    this.#past.droppedFrames += link.droppedFrames;
+    return link;
+  }
+
+  #cancelRedial(): void {
+    if (this.#redial !== null) this.context.clock.clear(this.#redial);
+    this.#redial = null;
+  }
+
+  #tell(): void {
+    const state = this.#state();
+    const path = this.#link?.path ?? null;
+    // Report a change of path, but not the first path that becomes known.
+    const moved = path !== null && this.#toldPath !== null && path !== this.#toldPath;
+    if (state === 'up' || path !== null) this.#toldPath = path;
+    // Also report that a silent peer is only slow.
+    const answers = state === 'suspect' && this.#link?.deviceAnswers === true;
+    if (state === this.#told && !moved && (!answers || this.#toldAnswers)) return;
+    this.#told = state;
+    this.#toldAnswers = answers;
+    this.context.changed(this.status());
+  }
+
+  #now(): number {
+    return this.context.clock.now();
+  }
+}
+
+const isRelayed = ({ path }: Pick<Channel, 'path'>): boolean => path === 'relayed';

@@ -1,0 +1,49 @@
+/** Measures the round trip of a link. All pings show whether the other end lives, but only some are measured. */
+import type { Clock } from '#runtime/tab/clock.ts';
+import { meshLimits } from './limits.ts';
+
+export class RoundTrip {
+  #ping: { readonly id: number; readonly at: number } | null = null;
+  #asked = 0;
+  /** The newest ping that was answered. */
+  #answered = 0;
+  #measuredAt: number;
+  /** `null` before the first answer. */
+  ms: number | null = null;
+
+  constructor(private readonly clock: Clock) {
+    // Wait with the first measurement: when a room starts, its links have more important things to send.
+    this.#measuredAt = clock.now() - meshLimits.roundTripEveryMs + meshLimits.heartbeatMs.small;
+  }
+
+  /** Whether it is time to measure again. */
+  get due(): boolean {
+    const age = this.clock.now() - this.#measuredAt;
+    return age >= meshLimits.roundTripEveryMs && !this.#isUnderWay;
+  }
+
+  /** Notes that a ping is sent. Returns its number. */
+  ask(): number {
+    const id = ++this.#asked >>> 0;
+    if (!this.#isUnderWay) this.#ping = { id, at: this.clock.now() };
+    return id;
+  }
+
+  hasAnswered(id: number): boolean {
+    return this.#answered >= id;
+  }
+
+  /** Notes the answer to a ping. Only the measured one changes the round trip. */
+  answer(id: number): void {
+    this.#answered = Math.max(this.#answered, id);
+    if (this.#ping?.id !== id) return;
+    this.#measuredAt = this.clock.now();
+    this.ms = this.#measuredAt - this.#ping.at;
+    this.#ping = null;
+  }
+
+  /** Whether a measurement is running: a round trip may take longer than a heartbeat. */
+  get #isUnderWay(): boolean {
+    return this.#ping !== null && this.clock.now() - this.#ping.at <= meshLimits.suspectAfterMs;
+  }
+}

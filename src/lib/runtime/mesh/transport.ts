@@ -1,0 +1,115 @@
+/**
+ * The links between the members of a room, whatever carries them. One contract suite (tests/runtime/mesh) holds every
+ * implementation to what is written here.
+ */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { Farewell } from './farewells.ts';
+
+/**
+ * What a section is for decides who receives it, what may go before it and which faults may hit it.
+ *
+ * | kind | receiver | faults |
+ * |---|---|---|
+ * | `room` | the page | none: freezing and healing always pass |
+ * | `consensus` | the replica | all |
+ * | `request` | the replica, from a client | all |
+ * | `reply` | the client, from a replica | all |
+ * | `trace` | the page | cuts only |
+ * | `carried` | another member in the same tab, see tab-lines.ts | none: the links carried in it have their own |
+ * | `relayed` | the page, which may forward it: from a member without a link to this one | none |
+ * | `relayedTrace` | the same, with a trace in it | none |
+ */
+export type SectionKind =
+  | 'room'
+  | 'consensus'
+  | 'request'
+  | 'reply'
+  | 'trace'
+  | 'carried'
+  | 'relayed'
+  | 'relayedTrace';
+
+/** Bytes for one receiver at a member. Everything that one turn produces for a member is sent in one call. */
+export interface Section {
+  readonly kind: SectionKind;
+  readonly bytes: Uint8Array;
+}
+
+/** `queued` never means delivered. `backpressure`: queued, but more should wait. `no-link`: dropped. */
+export type SendOutcome = 'queued' | 'backpressure' | 'no-link';
+
+export type LinkState =
+  /** Being introduced, or in the handshake. */
+  | 'connecting'
+  /** The other side has proved its key. */
+  | 'up'
+  /** Up, but silent for longer than its heartbeats allow: a sleeping phone, a throttled tab, a dead network. */
+  | 'suspect'
+  /** Gone. Dialled again with growing pauses, unless the other side said `bye`. */
+  | 'down';
+
+/**
+ * - `memory`: within one page
+ * - `direct`: between addresses that the devices know of themselves
+ * - `stun`: between addresses found by a STUN server
+ * - `turn`: through a TURN server
+ * - `relayed`: through the signaling server
+ * - `carried`: over the link of a member in the same tab
+ */
+export type LinkPath = 'memory' | 'direct' | 'stun' | 'turn' | 'relayed' | 'carried';
+
+export interface LinkStatus {
+  readonly peer: MemberId;
+  readonly state: LinkState;
+  /** Why it is not up, in words for a person; empty when it is. */
+  readonly why: string;
+  /** How its bytes travel; `null` while it is not up, and until it is known. */
+  readonly path: LinkPath | null;
+  /** The other side's page load, from its signed hello: grows with each reload. 0 before the first hello. */
+  readonly incarnation: number;
+  /** When the current link was made, by this page's clock in ms; `null` without one. Earlier messages may be lost. */
+  readonly since: number | null;
+  /**
+   * For a silent link: the network stack at the other end has answered within the last seconds. So its page is slow,
+   * but the network and the device work.
+   */
+  readonly deviceAnswers: boolean;
+  /** Milliseconds, the last measured; `null` before the first. */
+  readonly roundTripMs: number | null;
+  /** Bytes queued here and in the channel. */
+  readonly bufferedBytes: number;
+  readonly sentFrames: number;
+  readonly receivedFrames: number;
+  /** Frames dropped because they were malformed, oversized or out of turn. */
+  readonly badFrames: number;
+  /** Our frames dropped from a full queue, because the peer does not read fast enough. */
+  readonly droppedFrames: number;
+  /** RTCPeerConnections made for this peer so far: Chromium refuses the 500th of a page. */
+  readonly connections: number;
+}
+
+/** Limits what arrives over the links, below the sections (room/guard/table.ts). */
+export interface LinkMeter {
+  /** Counts a frame with sections, a control frame, or a carried section. Returns whether to read it. */
+  count(from: MemberId, type: 'frame' | 'control' | 'carried', bytes: number): boolean;
+  /** `from` sent a malformed frame. */
+  refuse(from: MemberId): void;
+}
+
+/** What carries the frames: one kind of channel, or the best of several. */
+export type MeshKind = 'simple-peer' | 'peerjs' | 'loopback' | 'relay' | 'paths' | 'tabs';
+
+export interface MeshTransport {
+  readonly kind: MeshKind;
+  readonly self: MemberId;
+  /** Sends `sections` in order, in few frames. `trace` and `relayedTrace` wait until nothing else is queued. */
+  send(to: MemberId, sections: readonly Section[]): SendOutcome;
+  /** Whether a trace for `to` would be sent at once. Traces should queue at the sender, not in the link. */
+  idle(to: MemberId): boolean;
+  /** All peers ever heard of in this room, whatever their state. */
+  links(): readonly LinkStatus[];
+  onSections(receive: (from: MemberId, sections: readonly Section[]) => void): void;
+  onLink(changed: (status: LinkStatus) => void): void;
+  /** Says `bye` with `reason` to every peer, so that they know within milliseconds, and closes. */
+  leave(reason: Farewell): void;
+}

@@ -1,0 +1,124 @@
+/** One data channel by PeerJS. PeerJS only negotiates: `serialization: 'raw'` turns off its message encoding. */
+import type { DataConnection } from 'peerjs';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { Inlet } from '../channel.ts';
+import { bindingOf, pulseThrough, watchPath } from '../connection.ts';
+import { meshLimits } from '../limits.ts';
+import type { LinkPath } from '../transport.ts';
+
+const unreachable = 'no way through the network between the two devices';
+
+/** `peer` is the claimed identity of the other end. A call to a member is a {@link Channel}. */
+export class PeerCall<P extends MemberId | null = MemberId | null> {
+  readonly #connection: DataConnection;
+  /** Kept here, because PeerJS forgets it and the data channel when it closes. */
+  readonly #rtc: RTCPeerConnection;
+  #wire: RTCDataChannel | null = null;
+  #inlet = new Inlet();
+  #state: 'opening' | 'open' | 'closed' = 'opening';
+  #path: LinkPath | null = null;
+  #notifyBelow: number = meshLimits.channelRefillBytes;
+  #opened: () => void = () => undefined;
+  #failed: (why: string) => void = () => undefined;
+  #over: () => void = () => undefined;
+  #closed: (why: string) => void = () => undefined;
+  #drained: () => void = () => undefined;
+
+  constructor(
+    readonly peer: P,
+    connection: DataConnection,
+  ) {
+    this.#connection = connection;
+    this.#rtc = connection.peerConnection;
+    connection.on('data', (data) => {
+      // We never send text. It becomes an empty frame, which counts as malformed.
+      this.#inlet.receive(data instanceof ArrayBuffer ? new Uint8Array(data) : new Uint8Array(0));
+    });
+    connection.on('open', () => this.#open());
+    connection.on('close', () => this.fail('the other side closed the channel'));
+    // ICE has given up, or the other end closed the connection without a bye.
+    connection.on('error', () => this.fail(unreachable));
+  }
+
+  get isOpening(): boolean {
+    return this.#state === 'opening';
+  }
+
+  get path(): LinkPath | null {
+    return this.#path;
+  }
+
+  get binding(): string {
+    return bindingOf(this.#rtc);
+  }
+
+  get bufferedAmount(): number {
+    return this.#wire?.bufferedAmount ?? 0;
+  }
+
+  /** Events: `opened`, or `failed` with a reason. After `opened`, `over` follows once, whichever side ends the call. */
+  watch(events: { opened(): void; failed(why: string): void; over(): void }): void {
+    this.#opened = () => events.opened();
+    this.#failed = (why) => events.failed(why);
+    this.#over = () => events.over();
+  }
+
+  send(bytes: Uint8Array<ArrayBuffer>): void {
+    // PeerJS closes the channel if the browser's own queue is full. That limit is far above ours.
+    if (this.#wire?.readyState === 'open') void this.#connection.send(bytes);
+  }
+
+  onMessage(receive: (bytes: Uint8Array) => void): void {
+    this.#inlet.listen(receive);
+  }
+
+  onDrain(drained: () => void): void {
+    this.#drained = drained;
+  }
+
+  notifyBelow(bytes: number): void {
+    this.#notifyBelow = bytes;
+    if (this.#wire !== null) this.#wire.bufferedAmountLowThreshold = bytes;
+  }
+
+  onClose(closed: (why: string) => void): void {
+    this.#closed = closed;
+  }
+
+  pulse(): Promise<number | null> {
+    return pulseThrough(this.#rtc);
+  }
+
+  /** Sends what is still buffered, then closes. Does not call `onClose`. */
+  close(): void {
+    const before = this.#state;
+    if (before === 'closed') return;
+    this.#state = 'closed';
+    if (before === 'opening') return this.#connection.close();
+    // Closing the channel flushes it; closing the connection at once would not.
+    this.#wire?.close();
+    setTimeout(() => this.#connection.close(), meshLimits.lingerMs);
+    this.#over();
+  }
+
+  /** Ends the call for a reason from outside. */
+  fail(why: string): void {
+    const before = this.#state;
+    if (before === 'closed') return;
+    this.#state = 'closed';
+    this.#connection.close();
+    if (before === 'opening') return this.#failed(why);
+    this.#over();
+    this.#closed(why);
+  }
+
+  #open(): void {
+    if (this.#state !== 'opening') return;
+    this.#state = 'open';
+    this.#wire = this.#connection.dataChannel;
+    this.#wire.bufferedAmountLowThreshold = this.#notifyBelow;
+    this.#wire.addEventListener('bufferedamountlow', () => this.#drained());
+    watchPath(this.#rtc, (path) => (this.#path = path));
+    this.#opened();
+  }
+}

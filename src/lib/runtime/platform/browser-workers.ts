@@ -1,0 +1,25 @@
+/** Starts the workers of a tab in a browser. */
+import { watchLoading } from '#runtime/version/missing-parts.ts';
+import type { WorkerProgram } from './platform.ts';
+
+/** The bundler needs each `new Worker(new URL(…))` spelt out. */
+const programs: Readonly<Record<WorkerProgram, () => Worker>> = {
+  clock: () =>
+    watchLoading(
+      new Worker(new URL('../tab/clock.worker.ts', import.meta.url), { type: 'module' }),
+    ),
+  replica: () =>
+    watchLoading(
+      new Worker(new URL('../tab/replica/replica.worker.ts', import.meta.url), { type: 'module' }),
+    ),
+  client: () =>
+    watchLoading(
+      new Worker(new URL('../tab/client/client.worker.ts', import.meta.url), { type: 'module' }),
+    ),
+  history: () =>
+    watchLoading(
+      new Worker(new URL('../tab/client/history.worker.ts', import.meta.url), { type: 'module' }),
+    ),
+};
+
+export const startWorker = (program: WorkerProgram): Worker => programs[program]();

@@ -1,0 +1,93 @@
+/** The platform of a browser's page. */
+import type { TabEvent } from '#runtime/tab/lifecycle.ts';
+import { browserNotes, openChannel, tabNotes } from '#runtime/tab/storage/site-data.ts';
+import { browserThread } from './browser-thread.ts';
+import type { PagePlatform, Socket, SocketEvents } from './platform.ts';
+
+/** What the types promise, but an insecure context or a browser may lack. */
+interface OptionalParts {
+  readonly locks?: LockManager;
+  readonly storage?: StorageManager;
+  /** Chromium's Network Information. `type` is known on phones. */
+  readonly connection?: EventTarget & { readonly type?: string };
+}
+
+const optional = (): OptionalParts => navigator;
+
+export const browserPage: PagePlatform = {
+  ...browserThread,
+  browserNotes,
+  tabNotes,
+  locks: () => optional().locks ?? null,
+  openChannel,
+  openSocket,
+  fetch: (url) => fetch(url),
+  href: () => location.href,
+  isReloaded() {
+    const [load] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
+    return load?.type === 'reload';
+  },
+  reload: () => location.reload(),
+  isHidden: () => document.hidden,
+  isOnline: () => navigator.onLine,
+  onTabEvent,
+  persistStorage: () => askStorage((storage) => storage.persist()),
+};
+
+/** Whether the browser keeps the storage. Does not ask the person. */
+export const isPersisted = (): Promise<boolean> => askStorage((storage) => storage.persisted());
+
+async function askStorage(ask: (storage: StorageManager) => Promise<boolean>): Promise<boolean> {
+  try {
+    const { storage } = optional();
+    return storage ? await ask(storage) : false;
+  } catch {
+    return false;
+  }
+}
+
+function openSocket(url: string, events: SocketEvents): Socket {
+  const socket = new WebSocket(url);
+  socket.binaryType = 'arraybuffer';
+  socket.onmessage = ({ data }: MessageEvent<unknown>) => events.message(data);
+  socket.onclose = ({ code }) => events.close(code);
+  // A close follows.
+  socket.onerror = () => undefined;
+  return {
+    send: (message) => socket.send(message),
+    close() {
+      socket.onmessage = socket.onclose = null;
+      socket.close();
+    },
+  };
+}
+
+function onTabEvent(listener: (event: TabEvent) => void): () => void {
+  const listening = new AbortController();
+  const { signal } = listening;
+  const onVisibility = (): void => listener({ type: document.hidden ? 'hidden' : 'visible' });
+  document.addEventListener('visibilitychange', onVisibility, { signal });
+  for (const type of ['freeze', 'resume'] as const) {
+    document.addEventListener(type, () => listener({ type }), { signal });
+  }
+  for (const type of ['online', 'offline', 'pagehide'] as const) {
+    window.addEventListener(type, () => listener({ type }), { signal });
+  }
+  const onShow = ({ persisted }: PageTransitionEvent): void =>
+    listener({ type: 'pageshow', kept: persisted });
+  window.addEventListener('pageshow', onShow, { signal });
+  onNetworkChange(() => listener({ type: 'network' }), signal);
+  return () => listening.abort();
+}
+
+/** The browser's event also fires for every new speed estimate, which is ignored. */
+function onNetworkChange(changed: () => void, signal: AbortSignal): void {
+  const { connection } = optional();
+  let type = connection?.type;
+  const onChange = (): void => {
+    const before = type;
+    type = connection?.type;
+    if (before !== undefined && type !== before && type !== 'none' && before !== 'none') changed();
+  };
+  connection?.addEventListener('change', onChange, { signal });
+}

@@ -1,0 +1,104 @@
+/**
+ * All that a room gets from outside: time, randomness, keys, storage, workers and the network. A browser implements it
+ * (browser.ts, browser-member.ts), and so does the simulation of whole rooms (tests/room-simulation). The code of a
+ * room uses no global for any of this. Only the nonces and session keys of connections come straight from the system:
+ * nothing depends on their values.
+ */
+import type { Cryptography } from '#runtime/host/crypto/cryptography.ts';
+import type { WebRtc } from '#runtime/mesh/webrtc/attempt.ts';
+import type { Clock } from '#runtime/tab/clock.ts';
+import type { TabEvent } from '#runtime/tab/lifecycle.ts';
+
+/** What every thread has: a page, or one of its workers. */
+export interface Platform {
+  /** The thread's own timers. A browser slows those of a hidden page. */
+  readonly clock: Clock;
+  /** Uniform in [0, 1). Not for secrets. */
+  readonly random: () => number;
+  /** Unpredictable bytes, at most 65,536. */
+  readonly randomBytes: (length: number) => Uint8Array<ArrayBuffer>;
+  readonly crypto: Cryptography;
+  /** Throws where the browser refuses storage. */
+  indexedDB(): IDBFactory;
+  /** Runs an `import()`. Loading takes time, and may fail. */
+  readonly load: <T>(importing: () => Promise<T>) => Promise<T>;
+  /** Writes a sentence to the console. */
+  warn(text: string): void;
+  /** Reports an error as if nobody had caught it. In a worker, it reaches the page as an `error` event. */
+  readonly reportError: (error: unknown) => void;
+}
+
+/** Small texts by key. A note that the browser refuses lasts as long as the page. */
+export interface Notes {
+  get(key: string): string | null;
+  /** Returns whether the browser has taken it. */
+  set(key: string, value: string): boolean;
+  drop(key: string): void;
+  keys(): string[];
+}
+
+export type Locks = Pick<LockManager, 'request' | 'query'>;
+export type TabChannel = Pick<BroadcastChannel, 'postMessage' | 'onmessage' | 'close'>;
+
+export interface Socket {
+  /** Throws before the first message has come. Drops the message if the socket has closed. */
+  send(message: string | Uint8Array<ArrayBuffer>): void;
+  /** Closes the socket after what was sent before. No event follows. */
+  close(): void;
+}
+
+export interface SocketEvents {
+  /** A string or an ArrayBuffer. */
+  message(data: unknown): void;
+  /** Last event, with the code of RFC 6455 §7.4. A socket that dies on the way has no such event. */
+  close(code: number): void;
+}
+
+/** What a page has besides. It is enough for a guest in the hall. */
+export interface PagePlatform extends Platform {
+  /** Shared by all tabs of this browser. */
+  readonly browserNotes: Notes;
+  /** They survive a reload, and a duplicated tab starts with a copy. */
+  readonly tabNotes: Notes;
+  /** Web Locks; `null` without a secure context. */
+  locks(): Locks | null;
+  /** A channel between this browser's tabs; `null` if the browser refuses it. */
+  openChannel(name: string): TabChannel | null;
+  /** Opens a WebSocket. Never calls back before it returns. */
+  openSocket(url: string, events: SocketEvents): Socket;
+  fetch(url: URL): Promise<Pick<Response, 'status' | 'json'>>;
+  /** The address of the page. */
+  href(): string;
+  /** Whether this page came by a reload of its tab. */
+  isReloaded(): boolean;
+  reload(): void;
+  isHidden(): boolean;
+  /** `false` only if the device knows that it has no network. */
+  isOnline(): boolean;
+  /** Calls `listener` with the events of the tab's life. Returns a function that stops this. */
+  onTabEvent(listener: (event: TabEvent) => void): () => void;
+  /** Asks the browser not to clear the storage when it runs short of space. Resolves to whether it agrees. */
+  persistStorage(): Promise<boolean>;
+}
+
+export type WorkerProgram = 'clock' | 'replica' | 'client' | 'history';
+export type WorkerHandle = Pick<Worker, 'postMessage' | 'terminate' | 'onmessage' | 'onerror'>;
+
+/** What a device can do, as the lobby shows it. */
+export interface DeviceFacts {
+  readonly webRtc: boolean;
+  readonly candidates: ('host' | 'srflx' | 'relay')[];
+  /** A secure context: https or localhost. */
+  readonly secure: boolean;
+  /** The browser promised not to clear its storage. */
+  readonly persisted: boolean;
+}
+
+/** What the page of a member has besides: workers and links. It loads with the code of members. */
+export interface MemberPlatform extends PagePlatform {
+  startWorker(program: WorkerProgram): WorkerHandle;
+  /** Two connected ports, which can be given to workers. */
+  createPorts(): readonly [MessagePort, MessagePort];
+  readonly webRtc: WebRtc;
+  deviceFacts(iceServers: readonly RTCIceServer[]): Promise<DeviceFacts>;
+}

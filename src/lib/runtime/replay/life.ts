@@ -1,0 +1,259 @@
+/** Plays one life of a replica again: steps a new core through its events, and compares every effect. */
+import * as v from 'valibot';
+import { declaredLies, type Behaviour } from '#protocols/shared/checking/behaviour.ts';
+import { replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { DurableState } from '#protocols/shared/contract/replica.ts';
+import type { Sandbox } from '#protocols/shared/contract/sandbox.ts';
+import { Service } from '#protocols/shared/contract/service.ts';
+import { protocolNamed } from '#protocols/registry.ts';
+import { budgets } from '#runtime/budget/limits.ts';
+import { deviceSettingsSchema, soundDevice } from '#runtime/controls/actions.ts';
+import { settingOf } from '#runtime/room/epoch/genesis.ts';
+import type { LifeEnd, LifeLine, SavedLine } from '#runtime/room/recording/lines.ts';
+import { coresOf, type CreateCore } from '#runtime/tab/replica/cores.ts';
+import { makeLiar } from '#runtime/tab/replica/lying.ts';
+import { eventOf, isRecordedAs, mapOf } from '#runtime/tab/replica/recorder.ts';
+import type { AnyReplica } from '#runtime/tab/replica/switchable-replica.ts';
+import type { StepPosition, MarkedLife } from './order.ts';
+
+type Step = Extract<SavedLine, { type: 'step' }>;
+
+/** A step with other effects than recorded. */
+export interface Difference {
+  /** From 1. */
+  readonly step: number;
+  readonly recorded: Step;
+  /** The effects of the new core, or the message of its exception. */
+  readonly now: { readonly effects: readonly unknown[] } | { readonly failure: string };
+}
+
+/** Where a life begins in its file: in the gzip file at `start`, after `lives` others. */
+export interface LifePosition {
+  readonly start: number;
+  readonly lives: number;
+}
+
+/** Gives one life the sandbox for its strangers' code: a real one in a thread that can be ended, or a tape in a page. */
+export type LoadSandbox = () => Promise<Sandbox>;
+
+export interface LifeOptions {
+  /** Whether names and values were left out of its file. */
+  readonly anonymous: boolean;
+  readonly place?: LifePosition;
+  /** Without it, strangers' code does not run, and a life with such code is not replayed. */
+  readonly loadSandbox?: LoadSandbox | undefined;
+}
+
+/** The recording has a stranger's code, and nobody has allowed it to run. */
+class NotAllowed extends Error {}
+
+export class ReplayedLife implements MarkedLife {
+  readonly head: LifeLine;
+  readonly place: LifePosition;
+  /** Of each step so far. */
+  readonly marks: StepPosition[] = [];
+  /** Evidence and forks that its page knew, not verified, by the number of steps before them. */
+  readonly proofs = new Map<number, unknown[]>();
+  /** Of its last step. Effects that were recorded as checksums are known only if the new core repeats them. */
+  effects: readonly unknown[] = [];
+  /** `null`: the replica was running when the run was saved. */
+  end: LifeEnd | null = null;
+  /** The settings of its device at the present step. */
+  device = soundDevice;
+  /** Its lies at the present step, as other members were told of them. It is replaced when they change. */
+  declared: readonly Behaviour[] = [];
+  /** Whether its disk was not empty at its start. */
+  isLater = false;
+  difference: Difference | null = null;
+  /** Why it cannot be replayed, in words; `null` if it can. */
+  problem: string | null = null;
+  /** Whether its recording is false or too much work, so that no stage may show it. */
+  isRefused = false;
+  /** Whether its recording has a stranger's code. */
+  hasCode = false;
+  /** The replicated state that it holds. */
+  readonly service = new Service();
+  readonly #options: LifeOptions;
+  #create: CreateCore | null = null;
+  #honest: AnyReplica | null = null;
+  #current: AnyReplica | null = null;
+  #sandbox: Promise<Sandbox> | null = null;
+  #proofCount = 0;
+  /** The content of the disk, for the next lie that reads it. */
+  #disk: DurableState = new Map();
+
+  private constructor(head: LifeLine, options: LifeOptions) {
+    this.head = head;
+    this.place = options.place ?? first;
+    this.#options = options;
+  }
+
+  static async begin(head: LifeLine, options: LifeOptions): Promise<ReplayedLife> {
+    const life = new ReplayedLife(head, options);
+    life.problem = options.anonymous ? withoutValues : versionProblem(head);
+    if (life.problem === null) await life.#start();
+    return life;
+  }
+
+  static refused(head: LifeLine, why: string): ReplayedLife {
+    const life = new ReplayedLife(head, { anonymous: false });
+    life.refuse(why);
+    return life;
+  }
+
+  /** It takes no more steps. Its state stays, and the next life gets the memory of its sandbox. */
+  close(): void {
+    this.#honest?.close?.();
+    this.#current = null;
+  }
+
+  /** The same life before its first step. */
+  again(): Promise<ReplayedLife> {
+    return ReplayedLife.begin(this.head, this.#options);
+  }
+
+  async #start(): Promise<void> {
+    const { member: self, genesis, base, source = null } = this.head;
+    const origin = { self, epoch: settingOf(genesis), base, source };
+    try {
+      this.#create = await coresOf(origin, { sandbox: () => this.#loadSandbox() });
+    } catch (error) {
+      if (!(error instanceof NotAllowed)) throw error;
+      return this.#leaveUnplayed(notAllowed);
+    }
+    if (!this.#create) {
+      return this.#leaveUnplayed(
+        `It has the bug “${genesis.bug}”, which this version does not know.`,
+      );
+    }
+    try {
+      this.#honest = this.#create(this.service);
+      this.#current = this.#honest;
+    } catch {
+      this.refuse('No replica can start from its head.');
+    }
+  }
+
+  /** @throws NotAllowed */
+  async #loadSandbox(): Promise<Sandbox> {
+    const { loadSandbox } = this.#options;
+    this.hasCode = true;
+    if (!loadSandbox) throw new NotAllowed();
+    this.#sandbox ??= loadSandbox();
+    return this.#sandbox;
+  }
+
+  /** @param why a sentence */
+  refuse(why: string): void {
+    this.#leaveUnplayed(why);
+    this.isRefused = true;
+    this.difference = null;
+  }
+
+  /** Its further steps are only counted. */
+  #leaveUnplayed(why: string): void {
+    this.problem = why;
+    this.#honest = null;
+    this.#current = null;
+  }
+
+  get member(): MarkedLife['member'] {
+    return this.head.member;
+  }
+
+  get epoch(): number {
+    return this.head.genesis.epoch;
+  }
+
+  get steps(): number {
+    return this.marks.length;
+  }
+
+  /** Its present state; `null` if it cannot be replayed. */
+  get summary(): ReplicaSummary | null {
+    const { protocol } = this.head.genesis;
+    try {
+      return this.#honest && protocolNamed(protocol).summarize(this.#honest.state);
+    } catch {
+      // A forged disk can give a core a state that no run reaches.
+      return null;
+    }
+  }
+
+  /** Never rejects: a line that cannot be taken spoils only this life. */
+  async playLine(line: Exclude<SavedLine, { type: 'run' | 'life' }>): Promise<void> {
+    try {
+      if (line.type === 'step') this.#step(line);
+      else if (line.type === 'lies') await this.#behave(line.behaviours);
+      else if (line.type === 'disk') this.#disk = mapOf(line.records);
+      else if (line.type === 'device')
+        this.device = v.parse(deviceSettingsSchema, { ...soundDevice, ...line.device });
+      else if (line.type === 'end') this.end = line.why;
+      else if (++this.#proofCount <= budgets.recording.proofsMax) {
+        this.proofs.set(this.steps, [...(this.proofs.get(this.steps) ?? []), line.message]);
+      }
+    } catch (error) {
+      if (error instanceof NotAllowed) this.#leaveUnplayed(notAllowed);
+      else this.refuse(`It is damaged after step ${this.steps}.`);
+    }
+  }
+
+  #step(recorded: Step): void {
+    const { at, event, effects, clock } = recorded;
+    const given = eventOf(event);
+    const from = 'from' in given && v.is(replicaIdSchema, given.from) ? given.from : null;
+    const seat = this.head.genesis.roster.findIndex(({ id }) => id === from);
+    this.marks.push({ at, heard: from && { from, steps: clock?.[seat] ?? 0 } });
+    if (given.type === 'start') this.isLater = given.durable.size > 0;
+    this.effects = effects.filter((effect) => typeof effect !== 'number');
+    if (!this.#current || this.difference) return;
+    const step = this.steps;
+    try {
+      const now = this.#current.step(given);
+      const isEqual =
+        now.length === effects.length && now.every((one, i) => isRecordedAs(one, effects[i]));
+      if (isEqual) this.effects = now;
+      else this.difference = { step, recorded, now: { effects: now } };
+    } catch (error) {
+      this.difference = { step, recorded, now: { failure: String(error).slice(0, failureMax) } };
+    }
+  }
+
+  async #behave(behaviours: Extract<SavedLine, { type: 'lies' }>['behaviours']): Promise<void> {
+    this.declared = declaredLies(behaviours, { hasLied: false });
+    const create = this.#create;
+    const honest = this.#honest;
+    if (!create || !honest) return;
+    const { member: self, genesis } = this.head;
+    const { voters, timing, protocol } = settingOf(genesis);
+    const another = (): AnyReplica => create(new Service());
+    const tools = { self, voters, timing, another, durable: () => this.#disk };
+    const tell = () => undefined;
+    const sandbox = () => this.#loadSandbox();
+    const declared = declaredLies(behaviours, { hasLied: true });
+    const observer = { changed: () => (this.declared = declared) };
+    this.#current = await makeLiar(honest, {
+      protocol,
+      behaviours,
+      tools,
+      tell,
+      sandbox,
+      observer,
+    });
+  }
+}
+
+/** Characters of a core's exception that are kept. */
+const failureMax = 1_000;
+const first: LifePosition = { start: 0, lives: 0 };
+
+const notAllowed = 'It has code that a person wrote, and that code has not run yet.';
+const withoutValues =
+  'Names and values were left out of this file. Without them, a replica computes other digests.';
+
+function versionProblem({ genesis }: LifeLine): string | null {
+  const { title, version } = protocolNamed(genesis.protocol);
+  if (genesis.protocolVersion === version) return null;
+  return `It ran version ${genesis.protocolVersion} of ${title}; this is version ${version}.`;
+}

@@ -1,0 +1,102 @@
+/**
+ * Lets a page show a run of strangers' code without running that code. A worker plays the run, and keeps every answer of
+ * the sandbox on a tape. The page plays the same run, so it asks the same questions in the same order, and the tape
+ * answers them.
+ */
+import {
+  FileError,
+  type FileFailure,
+  type FileHost,
+  type Sandbox,
+} from '#protocols/shared/contract/sandbox.ts';
+
+type Entry =
+  | readonly [type: 'value', value: unknown]
+  | readonly [type: 'failure', failure: FileFailure]
+  /** In the middle of a call, the file gave this text to its host. */
+  | readonly [type: 'host', text: string];
+
+/** What the sandbox of one life has answered, in order. Plain data. */
+export type Tape = Entry[];
+
+/**
+ * `sandbox`, with all its answers added to `tape`.
+ *
+ * @param spend called with about the bytes of each entry; it throws if there is no more space
+ */
+export function taping(sandbox: Sandbox, tape: Tape, spend: (bytes: number) => void): Sandbox {
+  function add(entry: Entry): void {
+    spend(entryBytes + String(entry[1]).length);
+    tape.push(entry);
+  }
+  function taped<T>(ask: () => T, kept: (value: T) => unknown = (value) => value): T {
+    try {
+      const value = ask();
+      add(['value', kept(value)]);
+      return value;
+    } catch (error) {
+      if (error instanceof FileError) add(['failure', error.failure]);
+      throw error;
+    }
+  }
+  const tapedHost =
+    (host?: FileHost): FileHost =>
+    (text) => {
+      add(['host', text]);
+      return host?.(text);
+    };
+  return {
+    compile(source, runtime) {
+      const file = taped(
+        () => sandbox.compile(source, runtime),
+        () => null,
+      );
+      return {
+        linesWriting: (name) => taped(() => file.linesWriting(name)),
+        open(seed) {
+          const life = file.open(seed);
+          return {
+            call: (text, host) => taped(() => life.call(text, tapedHost(host))),
+            line: () => taped(() => life.line()),
+            lines: () => taped(() => life.lines()),
+            close: () => life.close(),
+          };
+        },
+      };
+    },
+  };
+}
+
+/** What an entry takes in the memory besides its text. */
+const entryBytes = 48;
+
+/** A sandbox that runs nothing, and answers from the start of `tape`. It throws at the end of the tape. */
+export function playing(tape: Readonly<Tape>): Sandbox {
+  let place = 0;
+  function next<T>(host?: FileHost): T {
+    for (;;) {
+      const entry = tape[place++];
+      if (!entry) throw new Error('the tape has ended');
+      if (entry[0] === 'value') return entry[1] as T;
+      if (entry[0] === 'failure') throw new FileError(entry[1].text, entry[1].line);
+      try {
+        host?.(entry[1]);
+      } catch (error) {
+        // The tape has this failure next, as the sandbox reported it.
+        if (!(error instanceof FileError)) throw error;
+      }
+    }
+  }
+  const life = {
+    call: (_text: string, host?: FileHost) => next<string>(host),
+    line: () => next<number | null>(),
+    lines: () => next<number[]>(),
+    close: () => undefined,
+  };
+  return {
+    compile() {
+      next();
+      return { open: () => life, linesWriting: () => next() };
+    },
+  };
+}

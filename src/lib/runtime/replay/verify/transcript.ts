@@ -1,0 +1,285 @@
+/** Checks a transcript line by line: which lines are valid, why others are not, and who is convicted of what. */
+import * as v from 'valibot';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import {
+  evidenceProblem,
+  prove,
+  type Accountability,
+  type DecisionCertificate,
+  type Evidence,
+  type VerificationContext,
+  type ForkVerdict,
+} from '#protocols/shared/kit/evidence/evidence.ts';
+import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
+import {
+  lineCharactersMax,
+  transcriptLineSchema,
+  type TranscriptLine,
+} from '#protocols/shared/kit/evidence/transcript.ts';
+import { protocolNamed } from '#protocols/registry.ts';
+import { parseJson } from '#runtime/budget/json.ts';
+import { budgets } from '#runtime/budget/limits.ts';
+import type { Genesis } from '#runtime/room/epoch/genesis.ts';
+import { verificationContextOf } from '#runtime/room/accountability/verification.ts';
+import { genesisLineSchema, genesisProblem, type GenesisLine } from './genesis-line.ts';
+
+export interface Problem {
+  /** From 1. */
+  readonly line: number;
+  readonly reason: string;
+}
+
+/** Two conflicting decisions for one slot. */
+export interface TranscriptFork {
+  readonly what: string;
+  readonly lines: readonly [number, number];
+  readonly verdict: ForkVerdict;
+}
+
+export interface TranscriptFindings {
+  readonly opening: GenesisLine | null;
+  readonly problems: readonly Problem[];
+  readonly statements: number;
+  readonly certificates: number;
+  /** Valid evidence: from the lines, from the statements, and from forks. One piece of each kind per replica. */
+  readonly convictions: readonly Evidence[];
+  readonly forks: readonly TranscriptFork[];
+}
+
+/** Called between two pieces of work, with the number of the line that is checked. It may throw to end the check. */
+export type SpendOnLine = (line: number) => void;
+
+const { problemsMax } = budgets.transcript;
+/** Of a reason, which may quote its line. */
+const reasonCharactersMax = 300;
+
+/** Checks `lines`. Without a valid genesis, no other line can be checked. */
+export function checkTranscript(
+  lines: Iterable<string>,
+  spend: SpendOnLine = () => undefined,
+): TranscriptFindings {
+  let line = 0;
+  let check: Check | null = null;
+  for (const text of lines) {
+    spend(++line);
+    if (text.trim() === '') continue;
+    if (check && check.problems.length >= problemsMax) {
+      check.problems.push({
+        line,
+        reason: `not checked from here on: ${problemsMax} lines are invalid`,
+      });
+      break;
+    }
+    const value = parse(text);
+    if (typeof value === 'string') {
+      if (!check) return nothing({ line, reason: value });
+      check.problems.push({ line, reason: value });
+      continue;
+    }
+    if (check) {
+      check.add(line, value.json);
+      continue;
+    }
+    const opened = open(value.json, () => spend(line));
+    if (typeof opened === 'string') return nothing({ line, reason: opened });
+    check = opened;
+  }
+  return check ? check.findings() : nothing({ line: 1, reason: 'there is no genesis' });
+}
+
+const nothing = (problem: Problem): TranscriptFindings => ({
+  opening: null,
+  problems: [problem],
+  statements: 0,
+  certificates: 0,
+  convictions: [],
+  forks: [],
+});
+
+function parse(text: string): { readonly json: unknown } | string {
+  if (text.length > lineCharactersMax) return 'longer than any honest line';
+  try {
+    return { json: parseJson(text) };
+  } catch (error) {
+    return (error as Error).message;
+  }
+}
+
+function open(value: unknown, spend: () => void): Check | string {
+  const opening = v.safeParse(genesisLineSchema, value, { abortEarly: true });
+  if (!opening.success) return `not a genesis: ${issueText(opening.issues[0])}`;
+  const problem = genesisProblem(opening.output);
+  if (problem !== null) return problem;
+  const { genesis } = opening.output;
+  const { accountability, title } = protocolNamed(genesis.protocol);
+  if (!accountability) return `in ${title} nobody signs messages: there is nothing to check`;
+  return new Check(opening.output, accountability, spend);
+}
+
+function issueText(issue: v.BaseIssue<unknown>): string {
+  const place = v.getDotPath(issue);
+  const text = place === null ? issue.message : `${place}: ${issue.message}`;
+  return text.slice(0, reasonCharactersMax);
+}
+
+class Check {
+  readonly problems: Problem[] = [];
+  readonly #opening: GenesisLine;
+  readonly #rules: Accountability;
+  readonly #verification: VerificationContext;
+  readonly #spend: () => void;
+  readonly #schema;
+  readonly #statements: Signed[] = [];
+  readonly #certificates: { readonly line: number; readonly votes: DecisionCertificate }[] = [];
+  readonly #convictions = new Map<string, Evidence>();
+
+  constructor(opening: GenesisLine, rules: Accountability, spend: () => void) {
+    this.#opening = opening;
+    this.#rules = rules;
+    this.#spend = spend;
+    const verification = verificationContextOf(opening.genesis);
+    this.#verification = {
+      ...verification,
+      // One line may hold thousands of signatures.
+      isSigned: (statement) => {
+        spend();
+        return verification.isSigned(statement);
+      },
+    };
+    this.#schema = transcriptLineSchema(rules);
+  }
+
+  add(line: number, value: unknown): void {
+    const parsed = v.safeParse(this.#schema, value, { abortEarly: true });
+    const reason = parsed.success
+      ? this.#problemOf(line, parsed.output)
+      : `not the agreed format: ${issueText(parsed.issues[0])}`;
+    if (reason !== null) this.problems.push({ line, reason });
+  }
+
+  findings(): TranscriptFindings {
+    const watch = this.#rules.createWatch(this.#verification);
+    for (const statement of this.#statements) {
+      this.#spend();
+      for (const evidence of watch.see(statement)) this.#convict(evidence);
+    }
+    // A suspicious share is checked again alone before it counts against its signer.
+    for (const statement of this.#falseShares()) {
+      for (const kind of this.#rules.kinds) {
+        const evidence = prove(kind, [statement], this.#verification);
+        if (evidence) this.#convict(evidence);
+      }
+    }
+    const forks = this.#forks();
+    for (const { verdict } of forks)
+      verdict.evidence.forEach((evidence) => this.#convict(evidence));
+    return {
+      opening: this.#opening,
+      problems: this.problems,
+      statements: this.#statements.length,
+      certificates: this.#certificates.length,
+      convictions: [...this.#convictions.values()],
+      forks,
+    };
+  }
+
+  /** The shares of one body are checked together, in batches: nothing can end the check of a batch. */
+  *#falseShares(): Generator<Signed> {
+    const batches = new Map<string, Signed[]>();
+    for (const statement of this.#statements) {
+      if (statement.share === undefined) continue;
+      const body = JSON.stringify(statement.body);
+      const batch = batches.get(body) ?? [];
+      batches.set(body, batch);
+      if (batch.push(statement) < limits.votersMax) continue;
+      batches.delete(body);
+      this.#spend();
+      yield* this.#verification.falseShares(batch);
+    }
+    for (const batch of batches.values()) {
+      this.#spend();
+      yield* this.#verification.falseShares(batch);
+    }
+  }
+
+  #problemOf(line: number, content: TranscriptLine): string | null {
+    switch (content.type) {
+      case 'statement':
+        return this.#statementProblem(content.statement);
+      case 'certificate': {
+        const { votes, replica } = content;
+        if (!this.#verification.voters.includes(replica)) return 'its replica is not on the roster';
+        const problem =
+          this.#rules.certificateProblem(votes, this.#verification) ??
+          this.#signaturesProblem(votes);
+        if (problem === null) this.#certificates.push({ line, votes });
+        return problem === null ? null : `no certificate: ${problem}`;
+      }
+      case 'evidence': {
+        const problem = evidenceProblem(this.#rules, content.evidence, this.#verification);
+        if (problem === null) this.#convict(content.evidence);
+        return problem === null ? null : `no evidence: ${problem}`;
+      }
+    }
+  }
+
+  #statementProblem(statement: Signed): string | null {
+    const { isSigned } = this.#verification;
+    if (!isSigned(statement)) return 'a false signature';
+    for (const inner of this.#rules.statementsIn(statement)) {
+      if (isSigned(inner)) continue;
+      // The outer signature also covers this part, so it can only convict the outer signer.
+      for (const kind of this.#rules.kinds) {
+        const evidence = prove(kind, [statement], this.#verification);
+        if (evidence) this.#convict(evidence);
+      }
+      return 'a false signature inside a true one';
+    }
+    this.#statements.push(statement);
+    return null;
+  }
+
+  #signaturesProblem(votes: DecisionCertificate): string | null {
+    return votes.every((vote) => this.#verification.isSigned(vote)) ? null : 'a false signature';
+  }
+
+  #convict(evidence: Evidence): void {
+    const { kind, accused } = evidence;
+    const key = `${accused} ${kind}`;
+    if (!this.#convictions.has(key)) this.#convictions.set(key, evidence);
+  }
+
+  /** Compares every decision with the first conflicting one for its slot. */
+  #forks(): TranscriptFork[] {
+    const forks: TranscriptFork[] = [];
+    const told = new Set<string>();
+    // A statement may have reached this tab only as a part of evidence. Such a part can hold false signatures.
+    const parts = [...this.#convictions.values()]
+      .flatMap((evidence) => evidence.parts)
+      .filter((part) => [...this.#rules.statementsIn(part)].every(this.#verification.isSigned));
+    const atHand = [...this.#statements, ...parts];
+    // Every pair is compared. A copy of a certificate costs an attacker nothing, so each decision counts once.
+    const bodies = new Set<string>();
+    const distinct = this.#certificates.filter(({ votes }) => {
+      const body = JSON.stringify(votes[0]?.body);
+      return !bodies.has(body) && bodies.add(body);
+    });
+    for (const [i, later] of distinct.entries()) {
+      for (const earlier of distinct.slice(0, i)) {
+        this.#spend();
+        const what = this.#rules.conflictOf(earlier.votes, later.votes);
+        if (what === null || told.has(what)) continue;
+        told.add(what);
+        const pair = [earlier.votes, later.votes] as const;
+        const verdict = this.#rules.whoLied(pair, atHand, this.#verification);
+        forks.push({ what, lines: [earlier.line, later.line], verdict });
+      }
+    }
+    return forks;
+  }
+}
+
+/** Names of members, for people. */
+export function nameOf(genesis: Genesis, id: string): string {
+  return genesis.roster.find((seat) => seat.id === id)?.name ?? id;
+}

@@ -1,0 +1,298 @@
+/**
+ * What is proved in one epoch, as far as this tab knows: evidence against replicas, and two ledgers that contradict
+ * each other. Everything that others send is checked against the genesis before it is kept or passed on.
+ */
+import * as v from 'valibot';
+import {
+  evidenceProblem,
+  evidenceSchema,
+  type Accountability,
+  type DecisionCertificate,
+  type Evidence,
+  type ForkVerdict,
+} from '#protocols/shared/kit/evidence/evidence.ts';
+import type { MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
+import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
+import type { Testimony } from '#runtime/tab/worker-messages.ts';
+import type { Genesis } from '../epoch/genesis.ts';
+import { verificationContextOf } from './verification.ts';
+import type { RoomMessage } from '../messages.ts';
+
+/** A member that has sent this much false evidence is ignored, because verifying it costs time. */
+const refusedMax = 8;
+
+/** Votes are kept for at most this many suspected slots, so that nobody can fill a page's memory. */
+const slotsMax = 64;
+
+/** Certificates that one replica may show for one slot: each costs signature checks. */
+export const sidesPerReplicaMax = 16;
+
+/** The most statements that a report of a fork may have, and that are kept. Each may be as large as a message. */
+const groundsMax = limits.votersMax;
+const groundsKeptMax = 2 * groundsMax;
+
+type Shown = Pick<Extract<RoomMessage, { type: 'certificate' }>, 'slot' | 'votes'>;
+
+type ForkMessage = Extract<RoomMessage, { type: 'fork' }>;
+
+type VotesRead =
+  | { readonly ok: true; readonly votes: DecisionCertificate }
+  | { readonly ok: false; readonly error: string };
+
+/** The decision in one ledger, with the votes for it. */
+export interface Side {
+  readonly replica: ReplicaId;
+  readonly votes: DecisionCertificate;
+}
+
+export interface ProvedFork {
+  /** `slot 3`. */
+  readonly what: string;
+  readonly sides: readonly [Side, Side];
+  readonly verdict: ForkVerdict;
+}
+
+export interface EvidenceArchiveOptions {
+  readonly genesis: Genesis;
+  /** Of the running epoch. */
+  readonly cluster: string;
+  readonly rules: Accountability;
+  readonly tellAll: (message: RoomMessage) => void;
+  /** The signed statements that this tab's replica has seen; `null` if none runs. */
+  readonly testify: () => Promise<Testimony | null>;
+  readonly convicted: (evidence: Evidence) => void;
+  readonly forked: (fork: ProvedFork) => void;
+}
+
+export class EvidenceArchive {
+  readonly #options: EvidenceArchiveOptions;
+  readonly #evidenceSchema: v.GenericSchema<unknown, Evidence>;
+  readonly #votesSchema: v.GenericSchema<unknown, DecisionCertificate>;
+  readonly #groundsSchema: v.GenericSchema<unknown, readonly Signed[]>;
+  /** By accused and kind. */
+  readonly #convictions = new Map<string, Evidence>();
+  readonly #refused = new MemberMap<number>();
+  /** By suspected slot: the certificates that replicas showed for it, each once. */
+  readonly #decisions = new Map<number, Map<string, Side>>();
+  #fork: ProvedFork | null = null;
+  /** Statements that others sent for forensics. */
+  #grounds: readonly Signed[] = [];
+  #sits = false;
+  /** Something has come in that forensics have not seen yet. */
+  #summoned = false;
+
+  constructor(options: EvidenceArchiveOptions) {
+    const { statement } = options.rules;
+    this.#options = options;
+    this.#evidenceSchema = evidenceSchema(statement);
+    this.#votesSchema = v.pipe(v.array(statement), v.maxLength(limits.votersMax));
+    this.#groundsSchema = v.pipe(v.array(statement), v.maxLength(groundsMax));
+  }
+
+  get convictions(): readonly Evidence[] {
+    return [...this.#convictions.values()];
+  }
+
+  /** The first fork of the epoch. After it, statements about later slots mean nothing. */
+  get fork(): ProvedFork | null {
+    return this.#fork;
+  }
+
+  /** Statements that others sent for forensics. This tab's replica may not have seen them. */
+  get grounds(): readonly Signed[] {
+    return this.#grounds;
+  }
+
+  /** All convictions and the fork, as messages for latecomers. */
+  known(): RoomMessage[] {
+    const evidence = this.convictions.map((one) => this.#evidenceMessage(one));
+    return this.#fork ? [...evidence, this.#forkMessage(this.#fork)] : evidence;
+  }
+
+  /** Handles evidence that this tab's replica found in statements it has verified. */
+  found(evidence: Evidence): void {
+    const { accused, kind } = evidence;
+    const key = `${accused} ${kind}`;
+    if (this.#convictions.has(key)) return;
+    this.#convictions.set(key, evidence);
+    this.#options.tellAll(this.#evidenceMessage(evidence));
+    this.#options.convicted(evidence);
+    void this.#judge();
+  }
+
+  /** Evidence that `from` passed on. Returns what is wrong with it, `null` if nothing is. */
+  offer(from: MemberId, value: unknown): string | null {
+    if (this.#isTiresome(from)) return 'too much false evidence';
+    const parsed = v.safeParse(this.#evidenceSchema, value, { abortEarly: true });
+    if (!parsed.success) return this.#refuse(from, 'malformed evidence');
+    const evidence = parsed.output;
+    if (this.#convictions.has(`${evidence.accused} ${evidence.kind}`)) return null;
+    const { rules, genesis } = this.#options;
+    const problem = evidenceProblem(rules, evidence, verificationContextOf(genesis));
+    if (problem !== null) return this.#refuse(from, problem);
+    this.found(evidence);
+    return null;
+  }
+
+  /** Two ledgers seem to differ in `slot`: from now on, certificates for it are accepted. */
+  inquire(slot: number): void {
+    if (this.#decisions.has(slot)) return;
+    this.#decisions.set(slot, new Map());
+    const [oldest] = this.#decisions.keys();
+    if (this.#decisions.size > slotsMax && oldest !== undefined) this.#decisions.delete(oldest);
+  }
+
+  /**
+   * Handles the votes by which `from` considers a slot decided. Returns what is wrong with it, `null` if nothing is.
+   */
+  offerDecision(from: ReplicaId, { slot, votes: value }: Shown): string | null {
+    const shown = this.#decisions.get(slot);
+    if (this.#fork || !shown) return null;
+    const ownShare = [...shown.values()].filter(({ replica }) => replica === from).length;
+    if (ownShare >= sidesPerReplicaMax) return null;
+    const read = this.#readVotes(from, value);
+    if (!read.ok) return read.error;
+    const { rules } = this.#options;
+    const [first] = read.votes;
+    const decided = first && rules.decidedBy(first.body);
+    const key = `${from} ${decided}`;
+    if (typeof decided !== 'string' || shown.has(key)) return null;
+    const side = { replica: from, votes: read.votes };
+    for (const other of shown.values()) {
+      // One replica may show both certificates. A fork needs the ledgers of two replicas.
+      if (other.replica === from) continue;
+      if (rules.conflictOf(other.votes, side.votes) === null) continue;
+      this.#discover([other, side]);
+      return null;
+    }
+    shown.set(key, side);
+    return null;
+  }
+
+  /** Two ledgers that `from` found to contradict each other. Returns what is wrong with it, `null` if nothing is. */
+  offerFork(
+    from: MemberId,
+    { sides, grounds }: Omit<ForkMessage, 'type' | 'cluster'>,
+  ): string | null {
+    const known = this.#fork;
+    if (known && known.verdict.verdict !== 'cannot tell') return null;
+    // The sides come first: they have few signatures, and without a fork nobody can make this tab check any grounds.
+    const proved = known?.sides ?? this.#readSides(from, sides);
+    if (typeof proved === 'string') return proved;
+    const shown = this.#readGrounds(from, grounds);
+    if (typeof shown === 'string') return shown;
+    const held = new Set(this.#grounds.map(({ signature }) => signature));
+    const fresh = shown.filter(({ signature }) => !held.has(signature));
+    this.#grounds = [...this.#grounds, ...fresh].slice(-groundsKeptMax);
+    if (!known) this.#discover(proved);
+    else if (fresh.length > 0) void this.#judge();
+    return null;
+  }
+
+  /** The sides, if their votes are valid and contradict each other; otherwise what is wrong. */
+  #readSides(from: MemberId, [one, other]: ForkMessage['sides']): ProvedFork['sides'] | string {
+    const first = this.#readVotes(from, one.votes);
+    if (!first.ok) return first.error;
+    const second = this.#readVotes(from, other.votes);
+    if (!second.ok) return second.error;
+    if (this.#options.rules.conflictOf(first.votes, second.votes) === null) {
+      return this.#refuse(from, 'two certificates that do not contradict each other');
+    }
+    return [
+      { replica: one.replica, votes: first.votes },
+      { replica: other.replica, votes: second.votes },
+    ];
+  }
+
+  #discover(sides: ProvedFork['sides']): void {
+    const [first, second] = sides;
+    const what = this.#options.rules.conflictOf(first.votes, second.votes) ?? '';
+    const nothing = {
+      verdict: 'cannot tell',
+      evidence: [],
+      because: 'statements are still being collected',
+    } as const;
+    this.#fork = { what, sides, verdict: nothing };
+    this.#decisions.clear();
+    this.#options.tellAll(this.#forkMessage(this.#fork));
+    void this.#judge();
+  }
+
+  /** Runs forensics on what this tab's replica has seen, what others showed, and the evidence so far. */
+  async #judge(): Promise<void> {
+    if (this.#fork?.verdict.verdict !== 'cannot tell') return;
+    this.#summoned = true;
+    if (this.#sits) return;
+    this.#sits = true;
+    const { rules, genesis, testify, tellAll, forked } = this.#options;
+    while (this.#fork?.verdict.verdict === 'cannot tell' && this.#summoned) {
+      this.#summoned = false;
+      const { what, sides }: ProvedFork = this.#fork;
+      const statements = (await testify())?.statements ?? [];
+      const shown = this.convictions.flatMap(({ parts }): readonly Signed[] => parts);
+      const atHand = [...statements, ...shown, ...this.#grounds];
+      const [first, second] = sides;
+      const verdict = rules.whoLied(
+        [first.votes, second.votes],
+        atHand,
+        verificationContextOf(genesis),
+      );
+      this.#fork = { what, sides, verdict };
+      for (const evidence of verdict.evidence) this.found(evidence);
+      if (verdict.grounds?.length) tellAll(this.#forkMessage(this.#fork));
+    }
+    this.#sits = false;
+    forked(this.#fork);
+  }
+
+  #readVotes(from: MemberId, value: unknown): VotesRead {
+    const refuse = (error: string): VotesRead => ({ ok: false, error: this.#refuse(from, error) });
+    if (this.#isTiresome(from)) {
+      return { ok: false, error: 'too many false certificates' };
+    }
+    const parsed = v.safeParse(this.#votesSchema, value, { abortEarly: true });
+    if (!parsed.success) return refuse('a malformed certificate');
+    const votes = parsed.output;
+    const { rules, genesis } = this.#options;
+    const verification = verificationContextOf(genesis);
+    const problem = rules.certificateProblem(votes, verification);
+    if (problem !== null) return refuse(problem);
+    if (!votes.every(verification.isSigned)) return refuse('a false signature');
+    return { ok: true, votes };
+  }
+
+  /** The statements, if all signatures in them are good; otherwise what is wrong. */
+  #readGrounds(from: MemberId, value: unknown): readonly Signed[] | string {
+    if (this.#isTiresome(from)) return 'too many false grounds';
+    const { rules, genesis } = this.#options;
+    const parsed = v.safeParse(this.#groundsSchema, value, { abortEarly: true });
+    if (!parsed.success) return this.#refuse(from, 'malformed grounds');
+    const { isSigned } = verificationContextOf(genesis);
+    for (const statement of parsed.output) {
+      for (const inner of rules.statementsIn(statement)) {
+        if (!isSigned(inner)) return this.#refuse(from, 'a false signature');
+      }
+    }
+    return parsed.output;
+  }
+
+  #isTiresome(from: MemberId): boolean {
+    return (this.#refused.get(from) ?? 0) >= refusedMax;
+  }
+
+  #refuse(from: MemberId, why: string): string {
+    this.#refused.set(from, (this.#refused.get(from) ?? 0) + 1);
+    return why;
+  }
+
+  #evidenceMessage(evidence: Evidence): RoomMessage {
+    return { type: 'evidence', cluster: this.#options.cluster, evidence };
+  }
+
+  #forkMessage({ sides, verdict }: ProvedFork): RoomMessage {
+    const { cluster } = this.#options;
+    return { type: 'fork', cluster, sides: [...sides], grounds: verdict.grounds ?? [] };
+  }
+}

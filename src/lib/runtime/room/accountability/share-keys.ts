@@ -1,0 +1,85 @@
+/**
+ * A member's BLS key for shares of aggregates, with two proofs. One shows that the member has the secret: a key
+ * computed from the keys of others could sign in their names (rogue key attack). The other shows that the key is the
+ * member's, since it is the facilitator who writes the roster.
+ */
+import { bytesToHex, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
+import * as v from 'valibot';
+import { isPossessed, shareHolder } from '#runtime/host/crypto/bls.ts';
+import type { HelloSigner } from '#runtime/mesh/hello.ts';
+import type { Cryptography } from '#runtime/host/crypto/cryptography.ts';
+
+const hex = (digits: number) => v.pipe(v.string(), v.regex(new RegExp(`^[0-9a-f]{${digits}}$`)));
+
+export const shareKeySchema = v.strictObject({
+  /** A point of G2, compressed. */
+  key: hex(192),
+  /** Signature by `key` over itself and the member's Ed25519 key. */
+  possession: hex(96),
+  /** The member's Ed25519 signature over `key` and `possession`. */
+  signature: hex(128),
+});
+export type ShareKey = v.InferOutput<typeof shareKeySchema>;
+
+function shareKeyText({ key, possession }: Pick<ShareKey, 'key' | 'possession'>): string {
+  return `synod/share-key/1 ${key} ${possession}`;
+}
+
+/** Makes the share key of the member with this seed. */
+export async function createShareKey(
+  secretKey: Uint8Array,
+  signer: HelloSigner,
+  { inTurn }: Cryptography,
+): Promise<ShareKey> {
+  const made = await inTurn(() => {
+    const holder = shareHolder(secretKey);
+    return { key: holder.publicKey, possession: holder.possession(bytesToHex(signer.publicKey)) };
+  });
+  const signature = bytesToHex(await signer.sign(utf8ToBytes(shareKeyText(made))));
+  return { ...made, signature };
+}
+
+/** Keys found valid, as text with their proofs: each new charter contains the same genesis again. */
+const good = new Set<string>();
+const goodMax = 256;
+
+type IsSigned = (signature: string, text: string, publicKey: Uint8Array) => boolean;
+
+/**
+ * Why `shareKey` is not that of the member with this Ed25519 key, in words, or `null`. Runs one check at a time, with
+ * other work in between.
+ */
+export async function shareKeyProblem(
+  publicKey: string,
+  shareKey: ShareKey,
+  { verify, inTurn }: Cryptography,
+): Promise<string | null> {
+  const owner = hexToBytes(publicKey);
+  const text = utf8ToBytes(shareKeyText(shareKey));
+  const isSigned = await verify(owner, text, hexToBytes(shareKey.signature));
+  return inTurn(() => problemOf(publicKey, shareKey, () => isSigned));
+}
+
+/** The same, synchronously, for code that may block. */
+export function shareKeyProblemNow(
+  publicKey: string,
+  shareKey: ShareKey,
+  isSigned: IsSigned,
+): string | null {
+  return problemOf(publicKey, shareKey, () =>
+    isSigned(shareKey.signature, shareKeyText(shareKey), hexToBytes(publicKey)),
+  );
+}
+
+function problemOf(publicKey: string, shareKey: ShareKey, isSigned: () => boolean): string | null {
+  const { key, possession, signature } = shareKey;
+  const name = `${publicKey} ${key} ${possession} ${signature}`;
+  if (good.has(name)) return null;
+  if (!isSigned()) return 'its BLS key is not signed by its own key';
+  if (!isPossessed(key, publicKey, possession)) {
+    return 'its BLS key has no valid proof of possession';
+  }
+  if (good.size >= goodMax) good.clear();
+  good.add(name);
+  return null;
+}

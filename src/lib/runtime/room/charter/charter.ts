@@ -1,0 +1,292 @@
+/**
+ * The room's charter: everything that the facilitators have ordered, as one statement. Each order signs a new charter.
+ * Members follow the newest one and pass it on to everybody they meet. So no order can get lost, and a latecomer needs
+ * only one message. The order proves its signer's right, and says who may enter (signaling/rules/authority.ts).
+ */
+import { isAcceptableKey, memberIdOf } from '#protocols/shared/contract/keys.ts';
+import type { HelloSigner } from '#runtime/mesh/hello.ts';
+import * as v from 'valibot';
+import { paceSchema } from '#protocols/shared/contract/timing.ts';
+import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
+import { canonical } from '#protocols/shared/kit/encoding/canonical.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import { idsSchema } from '#protocols/shared/contract/summary.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { defaultProtocol } from '#protocols/registry.ts';
+import {
+  authorityLimits,
+  type Delegation,
+  delegationText,
+  facilitatorsOf,
+  founderOf,
+  type SignedOrder,
+  orderProblem,
+  orderSchema,
+  type SignedText,
+  signedTexts,
+  signOrder,
+  type TextSigner,
+} from '#signaling/rules/authority.ts';
+import { utf8ToBytes, hexToBytes, bytesToHex } from '@noble/hashes/utils.js';
+import {
+  roomFieldSchema,
+  type Genesis,
+  genesisSchema,
+  genesisText,
+  protocolSchema,
+  publicKeySchema,
+  type RosterSeat,
+  switchesSchema,
+} from '../epoch/genesis.ts';
+import { banksOrderSchema } from '#features/banks/device/messages.ts';
+import { printerOrderSchema } from '#features/printer/device/messages.ts';
+import { shareKeyProblem } from '../accountability/share-keys.ts';
+import { moderationSchema, noModeration } from '../moderation/orders.ts';
+import { splitSchema } from '../epoch/split.ts';
+import type { Platform } from '#runtime/platform/platform.ts';
+import { codeSchema } from '#signaling/rules/messages.ts';
+
+/** A freeze ends by itself after this long: the facilitator's battery may be empty. */
+export const freezeMsMax = 600_000;
+
+/** Maximum of bots in a room: each costs its tab two workers and a disk, and everybody else a link. */
+export const botsMax = 15;
+
+const signatureSchema = v.pipe(v.string(), v.regex(/^[0-9a-f]{128}$/));
+
+/** A genesis with the key and the signature of the facilitator who started its epoch. */
+const signedGenesisSchema = v.strictObject({
+  genesis: genesisSchema,
+  publicKey: publicKeySchema,
+  signature: signatureSchema,
+});
+export type SignedGenesis = v.InferOutput<typeof signedGenesisSchema>;
+
+/** An epoch that is ordered, and begins with the state of the running one when that has committed its `stop`. */
+const nextEpochSchema = v.strictObject({
+  /** Its genesis, except for `carried`. So every facilitator who sees the end signs the same one. */
+  draft: genesisSchema,
+  /** The seats that are bots. One that the charter no longer lists was removed. */
+  bots: v.pipe(v.array(replicaIdSchema), v.maxLength(botsMax)),
+  /** The members who go to the hall when it begins. */
+  toHall: v.pipe(v.array(replicaIdSchema), v.maxLength(authorityLimits.hallMembersMax)),
+});
+export type NextEpoch = v.InferOutput<typeof nextEpochSchema>;
+
+/** A guest may run a group, and must not get a text on its screens this way. */
+export const botNameSchema = v.pipe(v.string(), v.regex(/^Bot \d{1,3}$/));
+
+export const charterSchema = v.strictObject({
+  version: v.literal(7),
+  room: roomFieldSchema,
+  /** Settings of the next epoch, shown in the lobby. */
+  profile: paceSchema,
+  protocol: protocolSchema,
+  switches: switchesSchema,
+  /** The running epoch; `null` in the lobby. */
+  genesis: v.nullable(signedGenesisSchema),
+  /** `null` unless an epoch waits for the end of the running one. */
+  next: v.nullable(nextEpochSchema),
+  /** Since when the room is frozen, by the facilitator's clock; `null`: it is not. */
+  frozen: v.nullable(integerSchema),
+  /** Whether people deliver messages and let timers expire by hand during this freeze. */
+  byHand: v.boolean(),
+  /** Changes with each "heal all": everybody then drops the faults of their links. */
+  heals: integerSchema,
+  /** Two sides, whose members cut their links to each other; `null`: there is no partition. */
+  partition: v.nullable(v.strictTuple([idsSchema, idsSchema])),
+  /** Whether people may make their own replicas lie. */
+  lies: v.boolean(),
+  /** Whether the tabs record what their replicas do. */
+  recorded: v.boolean(),
+  /**
+   * The facilitator who conducts lessons; `null`: the screens show none. A latecomer must know this at once, because a
+   * lesson may hide the cluster.
+   */
+  conductor: v.nullable(replicaIdSchema),
+  /** Absent or `null` while the room has no printer. */
+  printer: v.exactOptional(v.nullable(printerOrderSchema)),
+  /** Members without a person. `tab`: the member in whose tab the bot runs, and over whose links it is reached. */
+  bots: v.pipe(
+    v.array(v.strictObject({ id: replicaIdSchema, tab: replicaIdSchema, name: botNameSchema })),
+    v.maxLength(botsMax),
+  ),
+  /** Whether the room is too large for links between all: then members without a seat hear the others by relay. */
+  relayed: v.boolean(),
+  /** The groups that the room is split into; `null`: it is not split. */
+  split: v.nullable(splitSchema),
+  /** Only in the room of a group: the big room, for those who came here without it. */
+  home: v.exactOptional(v.strictObject({ code: codeSchema, founder: replicaIdSchema })),
+  /** Absent or `null` unless the two groups of `split` are banks. */
+  banks: v.exactOptional(v.nullable(banksOrderSchema)),
+  moderation: moderationSchema,
+  /** How many changes of each facilitator this charter contains. So each can see that one of its own is missing. */
+  changes: v.pipe(
+    v.array(v.strictObject({ by: replicaIdSchema, count: integerSchema })),
+    v.maxLength(1 + authorityLimits.deputiesMax),
+  ),
+});
+export type Charter = v.InferOutput<typeof charterSchema>;
+
+/** The value after `count`, for the counters of a charter. It wraps, so that no deputy can use the numbers up. */
+export const countAfter = (count: number): number => (count < 2 ** 32 ? count + 1 : 1);
+
+export type Sides = NonNullable<Charter['partition']>;
+
+/** The members that a partition keeps from `member`. Watchers are on no side, so they hear both. */
+export function otherSide(sides: Sides | null, member: MemberId): readonly MemberId[] {
+  const [left = [], right = []] = sides ?? [];
+  return left.includes(member) ? right : right.includes(member) ? left : [];
+}
+
+export const signedCharterSchema = v.strictObject({ charter: charterSchema, order: orderSchema });
+export type SignedCharter = v.InferOutput<typeof signedCharterSchema>;
+
+/** The charter of a room that has just been opened. */
+export function firstCharter(room: string): Charter {
+  return {
+    version: 7,
+    room,
+    profile: 'wifi',
+    protocol: defaultProtocol,
+    switches: [],
+    genesis: null,
+    next: null,
+    frozen: null,
+    byHand: false,
+    heals: 0,
+    partition: null,
+    lies: true,
+    recorded: true,
+    conductor: null,
+    bots: [],
+    relayed: false,
+    split: null,
+    moderation: noModeration,
+    changes: [],
+  };
+}
+
+const digestOf = (charter: Charter): string => sha256Hex(canonical(charter));
+
+export const textSignerOf = (signer: HelloSigner): TextSigner => ({
+  publicKey: bytesToHex(signer.publicKey),
+  sign: async (text) => bytesToHex(await signer.sign(utf8ToBytes(text))),
+});
+
+export async function signCharter(
+  charter: Charter,
+  terms: Pick<SignedOrder, 'delegation' | 'number' | 'door'>,
+  signer: HelloSigner,
+): Promise<SignedCharter> {
+  const order = await signOrder({ ...terms, charter: digestOf(charter) }, textSignerOf(signer));
+  return { charter, order };
+}
+
+export async function signGenesis(genesis: Genesis, signer: HelloSigner): Promise<SignedGenesis> {
+  const facilitator = textSignerOf(signer);
+  const signature = await facilitator.sign(genesisText(genesis));
+  return { genesis, publicKey: facilitator.publicKey, signature };
+}
+
+/** A room's code and the id of its founder, and what checks signatures. */
+interface RoomChecker {
+  readonly platform: Pick<Platform, 'crypto'>;
+  readonly code: string;
+  readonly founder: MemberId;
+}
+
+/** Whether the founder of this room has signed `delegation` for it. */
+export async function isDelegationOf(delegation: Delegation, room: RoomChecker): Promise<boolean> {
+  if (delegation.room !== room.code || founderOf(delegation) !== room.founder) return false;
+  const { founderKey: publicKey, signature } = delegation;
+  return isSigned({ publicKey, text: delegationText(delegation), signature }, room);
+}
+
+/** Why `order` does not hold in this room, in words, or `null`. Costs at most two signature checks. */
+export async function signedOrderProblem(
+  order: SignedOrder,
+  room: RoomChecker,
+): Promise<string | null> {
+  const problem = orderProblem(order, room);
+  if (problem) return problem;
+  for (const signed of signedTexts(order)) {
+    if (!(await isSigned(signed, room))) return 'an order with a false signature';
+  }
+  return null;
+}
+
+/**
+ * Why `signed` does not hold in this room, in words, or `null`. Only a facilitator can cause the dear checks of a
+ * roster. `known`: a charter that has passed them.
+ */
+export async function charterProblem(
+  { charter, order }: SignedCharter,
+  room: RoomChecker,
+  known: Charter | null = null,
+): Promise<string | null> {
+  const problem = await signedOrderProblem(order, room);
+  if (problem) return problem;
+  if (digestOf(charter) !== order.charter) return 'a charter that its facilitator did not write';
+  if (charter.room !== room.code) return 'a charter of another room';
+  // The links to a bot go through its tab, which could then keep that facilitator from everybody.
+  if (charter.bots.some(({ id }) => facilitatorsOf(order).includes(id))) {
+    return 'a charter that calls a facilitator a bot';
+  }
+  return (await genesisProblem(charter, known, room)) ?? nextEpochProblem(charter, known, room);
+}
+
+async function genesisProblem(
+  charter: Charter,
+  known: Charter | null,
+  checker: RoomChecker,
+): Promise<string | null> {
+  if (!charter.genesis || canonical(charter.genesis) === canonical(known?.genesis ?? null)) {
+    return null;
+  }
+  const { genesis, publicKey, signature } = charter.genesis;
+  if (genesis.room !== charter.room) return "another room's genesis";
+  const isGood = await isSigned({ publicKey, text: genesisText(genesis), signature }, checker);
+  return isGood
+    ? rosterKeysProblem(genesis.roster, known, checker)
+    : 'a genesis with a false signature';
+}
+
+/** Other facilitators sign the draft as it is, so it must pass the checks of a genesis. */
+async function nextEpochProblem(
+  { room, genesis, next }: Charter,
+  known: Charter | null,
+  checker: RoomChecker,
+): Promise<string | null> {
+  if (!next) return null;
+  const { draft } = next;
+  if (!genesis || draft.room !== room || draft.epoch !== countAfter(genesis.genesis.epoch)) {
+    return 'a next epoch that does not follow the running one';
+  }
+  return rosterKeysProblem(draft.roster, known, checker);
+}
+
+const isSigned = (
+  { publicKey, text, signature }: SignedText,
+  { platform }: RoomChecker,
+): Promise<boolean> =>
+  platform.crypto.verify(hexToBytes(publicKey), utf8ToBytes(text), hexToBytes(signature));
+
+async function rosterKeysProblem(
+  roster: readonly RosterSeat[],
+  known: Charter | null,
+  { platform }: RoomChecker,
+): Promise<string | null> {
+  if (isSame(roster, known?.next?.draft.roster)) return null;
+  const honest = roster.every(({ id, publicKey }) => {
+    const key = hexToBytes(publicKey);
+    return memberIdOf(key) === id && isAcceptableKey(key);
+  });
+  if (!honest) return 'a roster whose ids are not those of its keys';
+  for (const { publicKey, name, shareKey } of roster) {
+    const problem = shareKey && (await shareKeyProblem(publicKey, shareKey, platform.crypto));
+    if (problem) return `a roster with ${name}: ${problem}`;
+  }
+  return null;
+}

@@ -1,0 +1,258 @@
+/**
+ * Takes a room from one epoch to the next. An epoch that carries the state must wait until the running cluster has
+ * committed a `stop`, which can take any time and cannot be withdrawn. So the order is first written into the charter,
+ * as `next`, and every facilitator's tab that sees it there carries it out. All of them sign the same genesis.
+ */
+import { bytesToHex } from '@noble/hashes/utils.js';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { switchesProblem } from '#protocols/shared/contract/switches.ts';
+import type { PaceChoice } from '#protocols/shared/contract/timing.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
+import type { Settled } from '#runtime/tab/client/client-machine.ts';
+import { agreedEndOf, type EndReport } from '../epoch/base-state.ts';
+import type { EpochRun } from '../epoch/epoch-run.ts';
+import {
+  type Genesis,
+  genesisDigest,
+  isSamePlan,
+  isSharing,
+  rosterProblem,
+  type RosterSeat,
+} from '../epoch/genesis.ts';
+import type { RoomSession } from '../session.ts';
+import type { Adopted } from './charter-keeper.ts';
+import { type Charter, countAfter, type NextEpoch, signGenesis } from './charter.ts';
+import { dealFor, hasGenesis, withEpoch, withNext } from './next-epoch.ts';
+import type { Platform } from '#runtime/platform/platform.ts';
+
+export interface EpochPlan {
+  readonly protocol: RoomProtocolName;
+  /** Members who get a seat, in the order of the ring. */
+  readonly seats: readonly MemberId[];
+  readonly profile: PaceChoice;
+  /** `carried`: with the state of the running epoch, which needs that epoch's quorum. `empty`: without any state. */
+  readonly state: 'carried' | 'empty';
+  /** The bug that all replicas have, by its name in the harness; `null`: none. */
+  readonly bug: string | null;
+  /** The names of the protocol's switches that are on. */
+  readonly switches: readonly string[];
+  /** Members without a seat who go to the hall when the epoch begins. Until then, the quorum may need them. */
+  readonly toHall?: readonly MemberId[];
+}
+
+/** `ok`: the epoch has begun, or it waits in the charter. Otherwise the order has no effect, now or later. */
+export type OrderOutcome = { readonly ok: true } | { readonly ok: false; readonly error: string };
+
+/** Time for a newer charter to reach a tab that has a reason to expect one, in ms. */
+const catchUpMs = 4_000;
+/** The pause before a `stop` that the cluster has refused is submitted again, in ms. */
+const stopAgainMs = 1_000;
+
+export class EpochChanger {
+  readonly #session: RoomSession;
+  /** The charter that this tab has stored and passed on. A `stop` must not go out before its order does. */
+  #charter: Charter | null = null;
+  #waitsSince: number | null = null;
+  #isCatchingUp = false;
+  /** This page's `stop`, and its id in that run. */
+  #stop: { readonly run: EpochRun; readonly id: number } | null = null;
+  /** The last charter for which this tab has acted on the end of the epoch. */
+  #handled: Charter | null = null;
+
+  constructor(session: RoomSession) {
+    this.#session = session;
+    session.listen((news) => {
+      if (news.type === 'charter') this.#onCharter(news);
+      if (news.type === 'settled') this.#onSettled(news);
+      if (news.type === 'changed') this.#advance();
+    });
+  }
+
+  /** For how many ms this tab has seen an epoch wait; 0 if none does. */
+  get waitedMs(): number {
+    return this.#waitsSince === null ? 0 : this.#session.options.clock.now() - this.#waitsSince;
+  }
+
+  /** Where the epoch ended; `null`: it goes on. */
+  agreedEnd(run: EpochRun): EndReport | null {
+    return agreedEndOf(this.#session.gossip.ends, run, this.#session.id);
+  }
+
+  /** Orders the first or the next epoch. Resolves when the order is written, which may be before the epoch begins. */
+  async order(plan: EpochPlan): Promise<OrderOutcome> {
+    const session = this.#session;
+    const { charter, gossip } = session;
+    if (!charter) return { ok: false, error: 'The room is not open yet.' };
+    if (isSharing(plan.protocol, plan.switches)) await gossip.shareKeys.gather(plan.seats);
+    const roster = plan.seats.map((id) => rosterSeat(session, id)).filter((seat) => seat !== null);
+    const problem =
+      rosterProblem(plan.protocol, roster.length, plan.switches) ??
+      switchesProblem(plan.switches, protocolNamed(plan.protocol).switches) ??
+      shareKeysProblem(plan, roster);
+    if (problem) return { ok: false, error: problem };
+    const running = charter.genesis?.genesis ?? null;
+    const draft = draftOf(plan, roster, charter, session.options.platform);
+    const toHall = [...(plan.toHall ?? [])];
+    // The copies of an unordered epoch may differ, so none of them is its state (NC10).
+    if (!running || plan.state === 'empty' || protocolNamed(running.protocol).isUnordered) {
+      await this.#startNow(running, draft, toHall);
+    } else if (protocolNamed(running.protocol).instances) {
+      // An epoch without clients cannot change the state. It passes on the one that it got.
+      const carried = running.carried && carriedFrom(running, running.carried);
+      await this.#startNow(running, { ...draft, carried }, toHall);
+    } else {
+      const bots = roster.flatMap(({ id }) =>
+        charter.bots.some((bot) => bot.id === id) ? id : [],
+      );
+      const next = { draft: { ...draft, createdAt: running.createdAt }, bots, toHall };
+      await gossip.keeper.order((now) => (hasGenesis(now, running) ? withNext(now, next) : {}));
+    }
+    return this.#outcomeOf(running, draft);
+  }
+
+  #outcomeOf(running: Genesis | null, draft: Genesis): OrderOutcome {
+    const { charter, isFacilitator } = this.#session;
+    const newest = charter?.next?.draft ?? charter?.genesis?.genesis;
+    if (newest && isSamePlan(newest, draft)) return { ok: true };
+    // The order waits, or it has lost against another charter and the keeper repeats it.
+    if (charter && isFacilitator && hasGenesis(charter, running)) return { ok: true };
+    return { ok: false, error: notStarted };
+  }
+
+  async #startNow(
+    running: Genesis | null,
+    genesis: Genesis,
+    toHall: readonly MemberId[],
+  ): Promise<void> {
+    const { id, gossip, options } = this.#session;
+    const signed = await signGenesis(genesis, options.seat.signer);
+    await gossip.keeper.orderWithDoor((now) =>
+      hasGenesis(now.charter, running) ? withEpoch(now, signed, id, toHall) : {},
+    );
+  }
+
+  #onCharter({ charter, before }: Adopted): void {
+    const { facilitators, options } = this.#session;
+    this.#charter = charter;
+    this.#waitsSince = charter.next ? (this.#waitsSince ?? options.clock.now()) : null;
+    if (before || !charter.next || facilitators.length === 1) return;
+    // The charter may be from this tab's disk, and another facilitator may have started an epoch since.
+    this.#isCatchingUp = true;
+    options.clock.setTimeout(() => {
+      this.#isCatchingUp = false;
+      this.#advance();
+    }, catchUpMs);
+  }
+
+  #onSettled({ id, result }: Settled): void {
+    const { run, options } = this.#session;
+    const stop = this.#stop;
+    if (stop?.run !== run || stop.id !== id || result.ok || result.error === 'epoch-ended') return;
+    options.clock.setTimeout(() => {
+      if (this.#stop === stop) this.#stop = null;
+      this.#advance();
+    }, stopAgainMs);
+  }
+
+  /** Takes the step that the charter and the running cluster call for, if there is one. */
+  #advance(): void {
+    const { run, isFacilitator, options } = this.#session;
+    const charter = this.#charter;
+    if (!run || !charter || !isFacilitator || this.#isCatchingUp) return;
+    if (charter === this.#handled || !hasGenesis(charter, run.genesis)) return;
+    const end = this.agreedEnd(run);
+    if (end) {
+      this.#handled = charter;
+      if (charter.next) void this.#startNext(run.genesis, charter.next, end);
+      else options.clock.setTimeout(() => this.#carryOn(run), catchUpMs);
+    } else if (charter.next && this.#stop?.run !== run) {
+      const successor = `epoch ${charter.next.draft.epoch}`;
+      this.#stop = { run, id: run.submit({ op: 'stop', successor }) };
+    }
+  }
+
+  async #startNext(ended: Genesis, { draft }: NextEpoch, end: EndReport): Promise<void> {
+    const { id, gossip, options } = this.#session;
+    const genesis = { ...draft, carried: carriedFrom(ended, end) };
+    const signed = await signGenesis(genesis, options.seat.signer);
+    // Once the epoch has begun it may have writes, so a repeat of this change no longer yields to another plan.
+    let hasBegun = false;
+    await gossip.keeper.orderWithDoor((now) => {
+      const isWanted = hasBegun || isSame(now.charter.next?.draft, draft);
+      return isWanted && hasGenesis(now.charter, ended) ? withEpoch(now, signed, id, []) : {};
+    });
+    hasBegun = true;
+  }
+
+  /**
+   * The epoch has ended and none waits: its order was lost with a charter, such as that of a deputy who was withdrawn
+   * at that moment. The room goes on as it was, in a new epoch.
+   */
+  #carryOn({ genesis, membership }: EpochRun): void {
+    const { charter } = this.#session;
+    if (!charter || charter.next || !hasGenesis(charter, genesis)) return;
+    const { protocol, profile, bug, switches } = genesis;
+    const seats = membership.voters;
+    void this.order({ protocol, profile, seats, state: 'carried', bug, switches });
+  }
+}
+
+const carriedFrom = (
+  ended: Genesis,
+  { index, state }: Pick<EndReport, 'index' | 'state'>,
+): Genesis['carried'] => ({ cluster: genesisDigest(ended), index, state });
+
+/** The genesis of `plan` if it starts empty. */
+function draftOf(
+  plan: EpochPlan,
+  seats: readonly RosterSeat[],
+  charter: Charter,
+  { clock, randomBytes }: Platform,
+): Genesis {
+  return {
+    version: 1,
+    room: charter.room,
+    epoch: countAfter(charter.genesis?.genesis.epoch ?? 0),
+    protocol: plan.protocol,
+    protocolVersion: protocolNamed(plan.protocol).version,
+    profile: plan.profile,
+    roster: isSharing(plan.protocol, plan.switches)
+      ? [...seats]
+      : seats.map(({ id, publicKey, name }) => ({ id, publicKey, name })),
+    ...dealFor(plan.protocol, seats, randomBytes),
+    carried: null,
+    bug: plan.bug,
+    switches: [...plan.switches],
+    createdAt: clock.wallClock(),
+  };
+}
+
+/** `null` if this tab does not know the member's key. */
+function rosterSeat(session: RoomSession, id: MemberId): RosterSeat | null {
+  const { run, charter, options, gossip, relays, id: own } = session;
+  const member = gossip.members.get(id);
+  const shareKey = member?.shareKey ? { shareKey: member.shareKey } : {};
+  const known = [...(charter?.next?.draft.roster ?? []), ...(run?.genesis.roster ?? [])];
+  const seated = known.find((seat) => seat.id === id);
+  const name = session.moderation.nameOf(id);
+  if (seated) return { ...seated, name, ...shareKey };
+  const publicKey = id === own ? options.seat.signer.publicKey : relays.keyOf(id);
+  if (!publicKey) return null;
+  return { id, name, publicKey: bytesToHex(publicKey), ...shareKey };
+}
+
+/** Why these seats lack BLS keys, in words, or `null`. Seats here have a key only if its proofs are valid. */
+function shareKeysProblem(
+  { protocol, switches }: EpochPlan,
+  seats: readonly RosterSeat[],
+): string | null {
+  if (!isSharing(protocol, switches)) return null;
+  const without = seats.filter(({ shareKey }) => shareKey === undefined);
+  if (without.length === 0) return null;
+  const names = without.map(({ name }) => name).join(', ');
+  return `These have not proved their BLS keys yet: ${names}. Try again, or use list certificates.`;
+}
+
+const notStarted =
+  'The epoch did not start: another facilitator was faster, or you no longer lead this room.';

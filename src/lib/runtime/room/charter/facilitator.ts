@@ -1,0 +1,199 @@
+/** The orders of a room's facilitators. Each is a new charter. In the tab of a guest they do nothing. */
+import type { BanksOrder } from '#features/banks/device/messages.ts';
+import type { PrinterOrder, PrinterSwitches } from '#features/printer/device/messages.ts';
+import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { withSwitch } from '#protocols/shared/contract/switches.ts';
+import type { PaceChoice } from '#protocols/shared/contract/timing.ts';
+import type { Door } from '#signaling/rules/authority.ts';
+import { countAfter, type Charter, type Sides } from './charter.ts';
+import { EpochChanger } from './epoch-changer.ts';
+import { drawNames, type Moderate, moderatedMax } from '../moderation/orders.ts';
+import { linkedMax, roomNow } from '../relays/relays.ts';
+import type { RoomSession } from '../session.ts';
+import type { Drawn } from '../epoch/split.ts';
+
+/** The code of a room that `runner` will run, and that is not open yet. */
+export type CodeFor = (runner: MemberId) => string;
+
+export class Facilitator {
+  readonly epochs: EpochChanger;
+  readonly #session: RoomSession;
+  readonly #codeFor: CodeFor;
+  /** Whether this tab has ordered relays. */
+  #relays = false;
+  /** Whether an order that draws names is being written. */
+  #isDrawing = false;
+
+  constructor(session: RoomSession, codeFor: CodeFor) {
+    this.#session = session;
+    this.#codeFor = codeFor;
+    this.epochs = new EpochChanger(session);
+    session.listen(() => {
+      if (!session.isFacilitator) return;
+      this.#relayWhenMany();
+      this.#drawForNewcomers();
+    });
+  }
+
+  /** Whether this tab may give orders. */
+  get isOpen(): boolean {
+    return this.#session.isFacilitator;
+  }
+
+  /** Founder only: `member` may give all orders from now on, but cannot remove a facilitator or delegate. */
+  delegate(member: MemberId): Promise<void> {
+    return this.#session.gossip.keeper.delegate((deputies) => [...deputies, member]);
+  }
+
+  /**
+   * Founder only: `deputy` is a guest again. No order that it signs from now on holds, whatever its number. Those of its
+   * bots that have a seat stay until the next epoch, because the quorum may need them.
+   */
+  async withdraw(deputy: MemberId): Promise<void> {
+    const { gossip, run, founder } = this.#session;
+    if (deputy === founder) return;
+    const seated = run?.membership.members ?? [];
+    await gossip.keeper.delegate(
+      (deputies) => deputies.filter((id) => id !== deputy),
+      ({ bots }) => ({ bots: bots.filter(({ id, tab }) => tab !== deputy || seated.includes(id)) }),
+    );
+  }
+
+  /** `change` is called again if another facilitator's order came between, so it must have no effects. */
+  changeDoor(change: (before: Door) => Door): Promise<void> {
+    return this.#session.gossip.keeper.orderDoor(change);
+  }
+
+  setProfile(profile: PaceChoice): Promise<void> {
+    return this.#order(() => ({ profile }));
+  }
+
+  /** Resets the switches to off, as in the paper. */
+  setProtocol(protocol: RoomProtocolName): Promise<void> {
+    return this.#order(() => ({ protocol, switches: [] }));
+  }
+
+  turnSwitch(name: string, on: boolean): Promise<void> {
+    return this.#order(({ protocol, switches }) => ({
+      switches: withSwitch(switches, name, on, protocolNamed(protocol).switches),
+    }));
+  }
+
+  /** Whether people may make their own replicas lie. If not, lying replicas stop at once. */
+  allowLies(lies: boolean): Promise<void> {
+    return this.#order(() => ({ lies }));
+  }
+
+  /** Whether the room is recorded. If not, all tabs delete what they have. */
+  record(recorded: boolean): Promise<void> {
+    return this.#order(() => ({ recorded }));
+  }
+
+  conductLessons(conductor: MemberId | null): Promise<void> {
+    return this.#order(() => ({ conductor }));
+  }
+
+  /** `null` puts the printer away. */
+  setPrinter(printer: PrinterOrder | null): Promise<void> {
+    return this.#order(() => ({ printer }));
+  }
+
+  switchPrinter(change: Partial<PrinterSwitches>): Promise<void> {
+    return this.#order(({ printer }) => (printer ? { printer: { ...printer, ...change } } : {}));
+  }
+
+  freeze(frozen: boolean): Promise<void> {
+    return this.#order(() => ({
+      frozen: frozen ? this.#session.options.clock.wallClock() : null,
+      byHand: false,
+    }));
+  }
+
+  /** A freeze through which people let single steps of their replicas pass. */
+  playByHand(): Promise<void> {
+    return this.#order(() => ({ frozen: this.#session.options.clock.wallClock(), byHand: true }));
+  }
+
+  /** Cuts all links between two sides, until the next partition, healing or epoch. */
+  partition(partition: Sides): Promise<void> {
+    return this.#order(() => ({ partition }));
+  }
+
+  /** Ends the faults of all links. Crashed replicas stay crashed: only their own people restart them. */
+  healAll(): Promise<void> {
+    return this.#order(({ heals }) => ({ heals: countAfter(heals), partition: null }));
+  }
+
+  /** Gives or takes back names, hides values, or blanks the wall. */
+  moderate(change: Moderate): Promise<void> {
+    return this.#order(({ moderation }) => ({
+      moderation: { ...moderation, ...change(moderation) },
+    }));
+  }
+
+  /** Sends all drawn members to the rooms of their groups. The first member of each group runs its room. */
+  async split(
+    groups: readonly (readonly Drawn[])[],
+    banks: BanksOrder | null = null,
+  ): Promise<void> {
+    const drawn = groups.flatMap((members) =>
+      members[0] ? [{ code: this.#codeFor(members[0].id as MemberId), members: [...members] }] : [],
+    );
+    await this.#order(() => ({ split: { groups: drawn }, banks }));
+  }
+
+  /** Splits the room into two banks, with this tab as their hub. Accounts alternate between the banks. */
+  openBanks(owners: readonly Drawn[], plan: Pick<BanksOrder, 'protocols' | 'game'>): Promise<void> {
+    const groups = [0, 1].map((bank) => owners.filter((_, account) => account % 2 === bank));
+    const people = owners.map(({ id }) => id);
+    return this.split(groups, {
+      ...plan,
+      people,
+      tab: this.#session.id,
+      startedAt: this.#session.options.clock.wallClock(),
+    });
+  }
+
+  changeBanks(change: (banks: BanksOrder) => BanksOrder): Promise<void> {
+    return this.#order(({ banks }) => (banks ? { banks: change(banks) } : {}));
+  }
+
+  /** Names the big room of this group. */
+  setHome(home: NonNullable<Charter['home']>): Promise<void> {
+    return this.#order(() => ({ home }));
+  }
+
+  /** Calls everybody back to this room. */
+  callBack(): Promise<void> {
+    return this.#order(() => ({ split: null, banks: null }));
+  }
+
+  /**
+   * In a room too large for links between all, members without a seat hear by relay. That is never undone: people come
+   * back, and links should not be made and dropped for each of them.
+   */
+  #relayWhenMany(): void {
+    const { charter } = this.#session;
+    if (this.#relays || !charter || charter.relayed) return;
+    if (roomNow(this.#session).present.length <= linkedMax) return;
+    this.#relays = true;
+    void this.#order(() => ({ relayed: true }));
+  }
+
+  /** Two newcomers may draw the same name. The charter says who was first, so that all screens agree. */
+  #drawForNewcomers(): void {
+    const { charter, gossip } = this.#session;
+    const drawn = new Set(charter?.moderation.drawn);
+    if (drawn.size === 0 || drawn.size >= moderatedMax || this.#isDrawing) return;
+    const people = gossip.members.present().map(({ id }) => id);
+    if (people.every((id) => drawn.has(id))) return;
+    this.#isDrawing = true;
+    const drawing = this.moderate((before) => (before.drawn ? drawNames(people)(before) : {}));
+    void drawing.finally(() => (this.#isDrawing = false));
+  }
+
+  #order(change: (charter: Charter) => Partial<Charter>): Promise<void> {
+    return this.#session.gossip.keeper.order(change);
+  }
+}

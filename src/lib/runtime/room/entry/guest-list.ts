@@ -1,0 +1,101 @@
+/**
+ * Keeps the room's members as a list of real people: in the order of their arrival, with those who are absent, and
+ * without sockets that came and went. A facilitator's seat stores it, because a lock admits only those on the list.
+ */
+import * as v from 'valibot';
+import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { authorityLimits } from '#signaling/rules/authority.ts';
+import type { RoomSession } from '../session.ts';
+
+const recordKey = (code: string): string => `guests/${code}`;
+
+const guestSchema = v.strictObject({
+  id: replicaIdSchema,
+  name: v.string(),
+  /** When this tab first heard of the guest, in ms since 1970. */
+  since: integerSchema,
+  /** Whether the guest has ever proved its key to this seat. */
+  hasLinked: v.boolean(),
+});
+export type ListedGuest = v.InferOutput<typeof guestSchema>;
+
+/** Whether `id` has proved its key to this page, over a link or by relay. A bare socket at the server has not. */
+export const hasLinked = (session: RoomSession, id: MemberId): boolean =>
+  id === session.id || session.relays.keyOf(id) !== null;
+
+export class GuestList {
+  readonly #session: RoomSession;
+  #guests: readonly ListedGuest[] = [];
+  #stored = '[]';
+
+  constructor(session: RoomSession) {
+    this.#session = session;
+  }
+
+  /** Every person but this tab's own, earliest first. Removed people are among them. */
+  get all(): readonly ListedGuest[] {
+    return this.#guests;
+  }
+
+  /** Makes those of an earlier page known to the session, as absent. */
+  async load(): Promise<void> {
+    const { seat, code } = this.#session.options;
+    const kept = await seat.get(recordKey(code));
+    const parsed = v.safeParse(v.array(guestSchema), kept.ok ? kept.value : undefined);
+    this.#guests = parsed.success ? parsed.output : [];
+    for (const { id, name } of this.#guests) this.#noteAbsent(id, name);
+  }
+
+  /** Brings the list up to date with what the session knows. */
+  update(): void {
+    const session = this.#session;
+    const { members } = session.gossip;
+    const roster = session.run?.genesis.roster ?? [];
+    const { admitted, removed } = session.door;
+    // Another facilitator may have met people who are asleep now.
+    if (session.isFacilitator) {
+      for (const { id, name } of roster) this.#noteAbsent(id, name);
+      for (const id of [...admitted, ...removed]) this.#noteAbsent(id, '');
+    }
+    const named = new Set([...roster.map(({ id }) => id), ...admitted, ...removed]);
+    const guests = this.#merged();
+    const absent = guests.filter(({ id }) => !named.has(id) && !members.get(id)?.present);
+    // If a script brings too many keys, its own go first.
+    const places = authorityLimits.admittedMax - (guests.length - absent.length - removed.length);
+    const kept = new Set(absent.filter((guest) => guest.hasLinked).slice(0, Math.max(0, places)));
+    const forgotten = new Set(absent.filter((guest) => !kept.has(guest)));
+    for (const { id } of forgotten) members.forget(id);
+    this.#guests = guests.filter((guest) => !forgotten.has(guest));
+    if (session.isFacilitator) this.#store();
+  }
+
+  #merged(): readonly ListedGuest[] {
+    const session = this.#session;
+    const bots = new Set(session.charter?.bots.map(({ id }) => id));
+    const guests = new Map(this.#guests.map((guest) => [guest.id, guest]));
+    for (const { id, name } of session.gossip.members.all()) {
+      const before = guests.get(id);
+      guests.set(id, {
+        id,
+        name: name || (before?.name ?? ''),
+        since: before?.since ?? session.options.clock.wallClock(),
+        hasLinked: (before?.hasLinked ?? false) || hasLinked(session, id),
+      });
+    }
+    return [...guests.values()].filter(({ id }) => id !== session.id && !bots.has(id));
+  }
+
+  #noteAbsent(id: MemberId, name: string): void {
+    const session = this.#session;
+    if (!session.gossip.members.get(id)) session.noteMember(id, { name, present: false });
+  }
+
+  #store(): void {
+    const text = JSON.stringify(this.#guests);
+    if (text === this.#stored) return;
+    this.#stored = text;
+    const { seat, code } = this.#session.options;
+    void seat.put(recordKey(code), [...this.#guests]);
+  }
+}

@@ -1,0 +1,155 @@
+/** Keeps a tab in the hall of a room: with one line to the server, and without links or workers. */
+import { bytesToHex } from '@noble/hashes/utils.js';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { admissionOf } from '#signaling/rules/authority.ts';
+import { HallGuest } from '#runtime/hall/guest.ts';
+import { linksOutliveMs } from '#runtime/tab/lifecycle.ts';
+import type { EnterNews, EnterOptions } from './room-entry.ts';
+import { keepRoomRecord, roomRecordOf } from './room-record.ts';
+import { SignalingClient, type SignalingEvent } from './signaling-client.ts';
+import { overWebSocket } from './signaling-line.ts';
+import type { PagePlatform } from '#runtime/platform/platform.ts';
+import { repeat } from '#runtime/tab/clock.ts';
+
+/** How often a visible tab looks whether it has slept, in ms. */
+const lookMs = 2_000;
+
+/** A guest's stay in the hall of a room. */
+export interface HallVisit {
+  readonly code: string;
+  readonly founder: MemberId;
+  /** Its times are those of the page's clock. */
+  readonly guest: HallGuest;
+}
+
+export interface HallEntryOptions extends Omit<
+  EnterOptions,
+  'platform' | 'code' | 'rendezvous' | 'group'
+> {
+  readonly platform: PagePlatform;
+  /** Of the signaling server. */
+  readonly url: string;
+}
+
+export class HallEntry {
+  readonly #options: HallEntryOptions;
+  readonly #tell: (news: EnterNews) => void;
+  readonly #signaling: SignalingClient;
+  readonly #guest: HallGuest;
+  readonly #stopLooking: () => void;
+  /** By the wall clock, which goes on while the device sleeps. */
+  #seenAt: number;
+  #isShown = false;
+  #isClosed = false;
+
+  constructor(options: HallEntryOptions, tell: (news: EnterNews) => void) {
+    this.#options = options;
+    this.#tell = tell;
+    const { platform, seat, wantsSeat } = options;
+    const { id, name, signer, identity } = seat;
+    const { clock, crypto, random } = platform;
+    this.#stopLooking = repeat(clock, lookMs, () => this.report());
+    this.#seenAt = clock.wallClock();
+    this.#signaling = new SignalingClient({
+      open: overWebSocket(platform, options.url),
+      member: { id, name, publicKey: bytesToHex(signer.publicKey) },
+      signer,
+      clock,
+      order: () => null,
+      random,
+    });
+    const line = this.#signaling;
+    this.#guest = new HallGuest({
+      line,
+      identity,
+      crypto,
+      clock,
+      store: seat,
+      isWatching: !wantsSeat,
+    });
+    line.on((event) => this.#onSignaling(event));
+  }
+
+  /** Enters the hall. A guest who was there before comes back, even if the server does not know the room yet. */
+  async go(): Promise<void> {
+    const { seat, founder, cameBackWiped } = this.#options;
+    const code = seat.room;
+    const known = await roomRecordOf(seat, code);
+    if (this.#isClosed) return;
+    if (known) {
+      this.#show(known.facilitator);
+      return this.#signaling.enter({ type: 'resume', code, founder: known.facilitator });
+    }
+    this.#signaling.enter({
+      type: 'join',
+      code,
+      ...(founder && { founder }),
+      ...(cameBackWiped && { wiped: true }),
+    });
+  }
+
+  /** After a sleep, the line may be dead without any sign of it. So a tab that is visible again replaces it. */
+  report(): void {
+    if (this.#options.tab().presence !== 'visible') return;
+    const now = this.#options.platform.clock.wallClock();
+    if (now - this.#seenAt > linksOutliveMs) this.restart();
+    this.#seenAt = now;
+  }
+
+  /** Replaces the line unless it answers soon. */
+  probe(): void {
+    this.#signaling.probe();
+  }
+
+  /** Replaces the line. */
+  restart(): void {
+    this.#signaling.reopen();
+  }
+
+  /** Hangs up, and keeps the place in the room. */
+  vanish(): void {
+    this.#isClosed = true;
+    this.#stopLooking();
+    this.#guest.close();
+    this.#signaling.close();
+  }
+
+  leave(): void {
+    this.#signaling.leave();
+    this.vanish();
+  }
+
+  #onSignaling(event: SignalingEvent): void {
+    switch (event.type) {
+      case 'state':
+        return this.#tell({ type: 'signaling', state: event.state });
+      case 'inHall':
+        void this.#keepRecord(event.founder as MemberId);
+        return this.#show(event.founder as MemberId);
+      case 'joined':
+        // Its wish is granted. Back in the hall, it must not be first in line again.
+        this.#guest.raiseHand(false);
+        return this.#tell({ type: 'moved', to: 'members', founder: event.founder as MemberId });
+      case 'keptOut': {
+        // A check of the signatures would not help: a server that lies can keep a guest out of the hall anyway.
+        const type = admissionOf(event.order, this.#options.seat.id);
+        if (type === 'removed' || type === 'locked') this.#tell({ type });
+        return;
+      }
+      default:
+        return;
+    }
+  }
+
+  #keepRecord(founder: MemberId): Promise<void> {
+    const { seat, wantsSeat } = this.#options;
+    return keepRoomRecord(seat, seat.room, { facilitator: founder, wantsSeat, isInHall: true });
+  }
+
+  #show(founder: MemberId): void {
+    if (this.#isShown) return;
+    this.#isShown = true;
+    const visit = { code: this.#options.seat.room, founder, guest: this.#guest };
+    this.#tell({ type: 'inHall', visit });
+  }
+}

@@ -1,0 +1,92 @@
+/** Gives the hall (lib/runtime/hall) its place in a member's tab: who hosts it, its names, and its way into the cluster. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { HallHost } from '#runtime/hall/host.ts';
+import type { HallLine } from '#runtime/hall/line.ts';
+import type { HallPut } from '#runtime/hall/messages.ts';
+import type { Facilitator } from '../charter/facilitator.ts';
+import { fingerprintOf, hide } from '../moderation/orders.ts';
+import type { RoomSession } from '../session.ts';
+import type { Visit } from './room-entry.ts';
+
+/** The newest texts of removed guests that one order hides. More would push older orders out of the charter. */
+const hiddenAtOnceMax = 128;
+
+/** A hall that was just closed has guests until the server has the order. That takes less than this, in ms. */
+const overflowMs = 4_000;
+
+/** The hall of this session. It runs until the session's clock is closed. */
+export function hallOf(session: RoomSession, facilitator: Facilitator, line: HallLine): HallHost {
+  const { platform, seat, clock, code } = session.options;
+  const { moderation } = session;
+  const hall = new HallHost({
+    line,
+    clock,
+    identity: seat.identity,
+    crypto: platform.crypto,
+    sign: (message) => seat.signer.sign(message),
+    store: seat,
+    room: {
+      code,
+      order: () => session.order,
+      rank: () => rankOf(session),
+      nameOf: (id) => moderation.nameOf(id),
+      isBlank: () => moderation.rules.blank,
+      hasLessons: () => session.conductor !== null,
+      writing: () => (!session.run ? 'no cluster' : session.freeze.frozen ? 'frozen' : 'open'),
+      submit: (put, writer) => submit(session, put, writer),
+    },
+  });
+  moderation.hall = hall;
+  session.listen((news) => {
+    if (news.type === 'settled') hall.settle(news.id, news);
+    if (news.type === 'epoch') hall.endEpoch();
+    if (news.type !== 'charter' || !news.orderBefore || !session.isFacilitator) return;
+    const before = new Set(news.orderBefore.door.removed);
+    const removed = news.order.door.removed.filter((id) => !before.has(id));
+    const texts = moderation.writers.passedOnOnlyFor(session.id, removed, moderation.rules.removed);
+    // To all other tabs, this tab wrote these texts. So the removal alone would not hide them there.
+    if (texts.length > 0)
+      void facilitator.moderate(hide(texts.slice(-hiddenAtOnceMax).map(fingerprintOf)));
+  });
+  return hall;
+}
+
+/** The host is the first of these who is here: the conductor, the founder, the deputies. `null`: it is another tab. */
+function rankOf({ id, conductor, facilitators, gossip }: RoomSession): number | null {
+  const ranks = [conductor, ...facilitators];
+  const rank = ranks.findIndex((one) => one !== null && gossip.attendance.isHere(one));
+  return ranks[rank] === id ? rank : null;
+}
+
+function submit({ id, run, moderation }: RoomSession, put: HallPut, writer: MemberId): number {
+  if (!run) throw new Error('The hall writes only while an epoch runs.');
+  moderation.writers.passOn(put.key, 'key', { writer, witness: id });
+  moderation.writers.passOn(put.value, 'value', { writer, witness: id });
+  return run.submit({ op: 'put', ...put });
+}
+
+/** Gives the orders that guests of the hall cause: it opens for those who found no place, and lets a second device pair. */
+export function keepHallDoor({
+  session,
+  hall,
+  door,
+}: Pick<Visit, 'session' | 'hall' | 'door'>): void {
+  const { clock } = session.options;
+  const isOverflowing = (): boolean => hall.isHost && !session.door.hall;
+  let isDue = false;
+  const openSoon = (): void => {
+    if (isDue || !isOverflowing()) return;
+    isDue = true;
+    clock.setTimeout(() => {
+      isDue = false;
+      if (isOverflowing()) void door.openHall();
+    }, overflowMs);
+  };
+  session.listen(({ type }) => type === 'charter' && openSoon());
+  hall.listen((news) => {
+    if (news.type === 'changed') openSoon();
+    const pairing = session.gossip.pairing.state;
+    if (news.type === 'pair' && pairing.step === 'offering' && pairing.code === news.code)
+      void door.bringIn([news.from]);
+  });
+}

@@ -1,0 +1,92 @@
+/** Where the tabs of a room find each other: at the page's own server, or at any PeerServer. */
+import { sha256 } from '@noble/hashes/sha2.js';
+import { utf8ToBytes } from '@noble/hashes/utils.js';
+import * as v from 'valibot';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { codeAlphabet, codeLength, type IceServers } from '#signaling/rules/messages.ts';
+
+/** A PeerServer as people enter it, and as invitations contain it. */
+export const peerPlaceSchema = v.strictObject({
+  /** An address, or one relative to the page's: `peerjs/` is our own server's. */
+  server: v.pipe(v.string(), v.minLength(1), v.maxLength(256)),
+  /** STUN and TURN servers, separated by commas: `stun:host:port`, `turn:user:secret@host:port`. Empty: none. */
+  ice: v.pipe(v.string(), v.maxLength(512)),
+});
+export type PeerPlace = v.InferOutput<typeof peerPlaceSchema>;
+
+export type Rendezvous =
+  /** `url`: `ws:` or `wss:` address of the signaling server. */
+  | { readonly via: 'server'; readonly url: string }
+  | {
+      readonly via: 'peers';
+      readonly place: PeerPlace;
+      readonly server: URL;
+      readonly iceServers: IceServers;
+    };
+
+export type RendezvousOutcome =
+  | { readonly ok: true; readonly rendezvous: Extract<Rendezvous, { via: 'peers' }> }
+  | { readonly ok: false; readonly error: string };
+
+/** `page`: the address of the page, for relative addresses. */
+export function rendezvousAt(place: PeerPlace, page: string): RendezvousOutcome {
+  const server = urlOf(place.server, page);
+  if (!server || !/^https?:$/.test(server.protocol)) {
+    return { ok: false, error: 'A PeerServer has an address like https://peers.example/.' };
+  }
+  if (new URL(page).protocol === 'https:' && server.protocol === 'http:') {
+    return {
+      ok: false,
+      error: 'This page came over https, so its PeerServer must have https too.',
+    };
+  }
+  // PeerJS appends its own path.
+  if (!server.pathname.endsWith('/')) server.pathname += '/';
+  const iceServers = iceServersOf(place.ice);
+  if (!iceServers) {
+    const error = 'STUN and TURN servers are written stun:host:port or turn:user:secret@host:port.';
+    return { ok: false, error };
+  }
+  return { ok: true, rendezvous: { via: 'peers', place, server, iceServers } };
+}
+
+function urlOf(text: string, base: string): URL | null {
+  try {
+    return new URL(text, base);
+  } catch {
+    return null;
+  }
+}
+
+const icePattern =
+  /^(stun|turns?):(?:([^:@\s]+):([^@\s]+)@)?((?:[\w.-]+|\[[\da-fA-F:]+\])(?::([1-9]\d{0,4}))?(\?transport=(?:udp|tcp))?)$/;
+const iceServersMax = 8;
+
+function iceServersOf(text: string): IceServers | null {
+  const found: IceServers = [];
+  for (const part of text.split(',').map((each) => each.trim())) {
+    if (part === '') continue;
+    const [, scheme, username, credential, host, port, transport] = icePattern.exec(part) ?? [];
+    if (scheme === undefined || found.length >= iceServersMax) return null;
+    // A browser would refuse these with an exception, at each attempt to link.
+    if (Number(port) > 65_535) return null;
+    if (scheme === 'stun' ? transport !== undefined : username === undefined) return null;
+    const urls = `${scheme}:${host}`;
+    found.push(username === undefined ? { urls } : { urls, username, credential });
+  }
+  return found;
+}
+
+/**
+ * The code of the room that `facilitator` opens without a server of ours. The tab that hosts signaling says who the
+ * facilitator is, and the code lets everybody check that. The code has 29 bits: with hours of computing, an attacker
+ * can find a key that fits somebody else's code.
+ */
+export function roomCodeOf(facilitator: MemberId): string {
+  const digest = sha256(utf8ToBytes(`synod/room/1 ${facilitator}`));
+  const view = new DataView(digest.buffer, digest.byteOffset);
+  return Array.from(
+    { length: codeLength },
+    (_, i) => codeAlphabet[view.getUint32(4 * i) % codeAlphabet.length],
+  ).join('');
+}

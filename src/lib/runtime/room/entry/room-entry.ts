@@ -1,0 +1,417 @@
+/** Takes a seat into a room: connects to signaling, makes the links and starts the session. */
+import { isMemberId, type MemberId } from '#protocols/shared/contract/ids.ts';
+import { bytesToHex } from '@noble/hashes/utils.js';
+import { admissionOf, isInHall, type SignedOrder } from '#signaling/rules/authority.ts';
+import {
+  signalingErrors,
+  signalingLimits,
+  type PresentMember,
+  type ToTab,
+} from '#signaling/rules/messages.ts';
+import type { HallHost } from '#runtime/hall/host.ts';
+import type { Mesh } from '#runtime/mesh/mesh.ts';
+import { WorkerClock } from '#runtime/tab/clock.ts';
+import { PatientClock } from '#runtime/tab/patience.ts';
+import type { TabState } from '#runtime/tab/lifecycle.ts';
+import { PaceMeter } from '#runtime/tab/pace.ts';
+import { Bots } from '../seats/bots.ts';
+import { DoorKeeper } from './door-keeper.ts';
+import type { HallVisit } from './hall-entry.ts';
+import { hallOf, keepHallDoor } from './hall-hosting.ts';
+import { roomRecordOf, keepRoomRecord, type RoomRecord } from './room-record.ts';
+import type { Adopted } from '../charter/charter-keeper.ts';
+import { Facilitator } from '../charter/facilitator.ts';
+import type { Rendezvous } from './rendezvous.ts';
+import { openMember } from '../member.ts';
+import type { TabPace } from '../messages.ts';
+import type { Seat } from '../seats/seats.ts';
+import type { RoomSession } from '../session.ts';
+import type { SessionOptions } from '../session-options.ts';
+import { SignalingClient, type SignalingState } from './signaling-client.ts';
+import { runnerOf, type GroupPlace } from '../epoch/split.ts';
+import { connectorFor, type Connector } from './connector.ts';
+import type { Farewell } from '#runtime/mesh/farewells.ts';
+import { SerialQueue } from '#runtime/tab/serial.ts';
+
+/** On an unstable network all links are replaced at most this often, in ms: each is an RTCPeerConnection. */
+const restartEveryMs = 5_000;
+/** Why a link is not kept up. */
+const elsewhere = 'it went to the room of its group';
+
+const isMemberBy = (order: SignedOrder | null, id: MemberId): boolean =>
+  admissionOf(order, id) === 'admitted' && !isInHall(order, id);
+
+export interface EnterOptions extends Pick<SessionOptions, 'platform' | 'draft'> {
+  readonly seat: Seat;
+  /** `null`: opens a new room. */
+  readonly code: string | null;
+  /** The room's founder as its link names it; `null` if the code was typed. */
+  readonly founder: MemberId | null;
+  readonly rendezvous: Rendezvous;
+  readonly wantsSeat: boolean;
+  /** The disk of an earlier seat was wiped: this is a new member with the old name. */
+  readonly cameBackWiped: boolean;
+  readonly tab: () => TabState;
+  /** The group that this room belongs to; `null` for any other room. */
+  readonly group: GroupPlace | null;
+}
+
+export type EnterNews =
+  /** The session runs. Sent once; the state of signaling may still change later. */
+  | { readonly type: 'inside'; readonly visit: Visit }
+  /** This tab is a guest in the hall. Sent once for each stay there. */
+  | { readonly type: 'inHall'; readonly visit: HallVisit }
+  /** The room of `founder` has this tab on its other side. Nothing more comes from this one. */
+  | { readonly type: 'moved'; readonly to: 'hall' | 'members'; readonly founder: MemberId }
+  | { readonly type: 'signaling'; readonly state: SignalingState }
+  /** A signed order keeps this member out. */
+  | { readonly type: 'removed' | 'locked' }
+  /** A request to the signaling server failed; `why` is a sentence. */
+  | { readonly type: 'failed'; readonly why: string }
+  /** The tab was frozen for this long, and runs again. */
+  | { readonly type: 'slept'; readonly ms: number };
+
+/** A member's session in a room, with all that belongs to it. */
+export interface Visit {
+  readonly code: string;
+  readonly session: RoomSession;
+  readonly facilitator: Facilitator;
+  readonly door: DoorKeeper;
+  /** The guests without links. A bot's visit has the hall of its tab. */
+  readonly hall: HallHost;
+  /** Only a room at a server of ours can open its hall. */
+  readonly via: Rendezvous['via'];
+  /** The group that this room belongs to; `null` for any other room. */
+  readonly group: GroupPlace | null;
+  /** For a visit in the room of a group: the visit in the big room, which goes on. Otherwise `null`. */
+  readonly home: Visit | null;
+  /** The bots of this tab. */
+  readonly bots: Bots;
+  leave(reason: Farewell): void;
+}
+
+/** Keeps this tab in a room, until it leaves or closes. */
+export class RoomEntry {
+  readonly #options: EnterOptions;
+  readonly #tell: (news: EnterNews) => void;
+  readonly #clock: WorkerClock;
+  readonly #patience: PatientClock;
+  readonly #signaling: SignalingClient;
+  readonly #connector: Connector;
+  readonly #meter: PaceMeter;
+  readonly #bots: Bots;
+  /** The first `joined` waits for the disk. Whoever arrives meanwhile must not be overwritten by its list. */
+  readonly #arrivals = new SerialQueue();
+  #mesh: Mesh | null = null;
+  #visit: Visit | null = null;
+  /** The names of the members who are connected to the signaling server, this one included. */
+  readonly #present = new Map<MemberId, string>();
+  /** The members who keep links with everybody; `null`: everybody does. */
+  #only: readonly MemberId[] | null = null;
+  /** The founder of the room, while the server has this tab in the hall. */
+  #hallOf: MemberId | null = null;
+  #hasLeft = false;
+  #slept = { sleeps: 0, sleptMs: 0 };
+  #restart: { at: number; state: 'due' | 'waits for signaling' | 'done' } = {
+    at: -Infinity,
+    state: 'done',
+  };
+
+  constructor(options: EnterOptions, tell: (news: EnterNews) => void) {
+    this.#options = options;
+    this.#tell = tell;
+    const { platform, seat, rendezvous } = options;
+    const { id, name, signer } = seat;
+    const clock = (this.#clock = new WorkerClock(platform));
+    this.#meter = new PaceMeter({ worker: clock, page: platform.clock }, (ms) => {
+      this.#slept = { sleeps: this.#slept.sleeps + 1, sleptMs: ms };
+      tell({ type: 'slept', ms });
+    });
+    const patience = (this.#patience = new PatientClock(clock, () => this.#meter.livedMs));
+    this.#connector = connectorFor(rendezvous, { platform, seat, clock, patience });
+    const { open } = this.#connector;
+    const member = { id, name, publicKey: bytesToHex(signer.publicKey) };
+    const isMeant = (other: MemberId): boolean => this.#isWanted(other);
+    const pace = (): TabPace => this.#pace();
+    this.#bots = new Bots({ platform, seat, clock, pace, isMeant });
+    const order = (): SignedOrder | null => this.#visit?.session.order ?? null;
+    this.#signaling = new SignalingClient({
+      open,
+      member,
+      signer,
+      clock: patience,
+      order,
+      random: platform.random,
+    });
+    this.#signaling.on((event) => {
+      this.#connector.heed(event);
+      switch (event.type) {
+        case 'state':
+          this.#hallOf = null;
+          return this.#tell({ type: 'signaling', state: event.state });
+        case 'inHall':
+          this.#hallOf = event.founder as MemberId;
+          if (event.order) void this.#sentToHall(event.order);
+          return this.#followIntoHall();
+        case 'keptOut':
+          return void this.#keptOut(event.order);
+        case 'failed':
+          return this.#tell(event);
+        case 'waiting':
+        case 'hall':
+          return;
+        default:
+          void this.#arrivals.run(() => this.#onSignaling(event));
+      }
+    });
+  }
+
+  /** Enters the room. A seat that was in it before comes back, even if the server no longer knows the room. */
+  async go(): Promise<void> {
+    const { code, founder, cameBackWiped } = this.#options;
+    if (this.#hasLeft) return;
+    if (code === null) return this.#signaling.enter({ type: 'create' });
+    const known = await this.#known(code);
+    if (known) await this.#goInside(code, known.facilitator, known.wantsSeat);
+    if (this.#hasLeft) return;
+    if (known) return this.#signaling.enter({ type: 'resume', code, founder: known.facilitator });
+    this.#signaling.enter({
+      type: 'join',
+      code,
+      ...(founder && { founder }),
+      ...(cameBackWiped && { wiped: true }),
+    });
+  }
+
+  /** What this tab knows of the room before signaling answers: from an earlier visit, or from the draw of groups. */
+  async #known(code: string): Promise<Pick<RoomRecord, 'facilitator' | 'wantsSeat'> | null> {
+    const { seat, group, wantsSeat } = this.#options;
+    const drawn = group && { facilitator: runnerOf(group.group).id, wantsSeat };
+    return (await roomRecordOf(seat, code)) ?? drawn;
+  }
+
+  /** Keeps only the links with the members of `only`; `null`: with everybody again. */
+  narrow(only: readonly MemberId[] | null): void {
+    if (this.#only?.join() === only?.join()) return;
+    this.#only = only;
+    for (const { peer } of this.#mesh?.links() ?? []) {
+      if (!this.#isMeant(peer)) this.#mesh?.drop(peer, elsewhere);
+    }
+    for (const id of this.#present.keys()) this.#meet(id);
+    this.#bots.meetAll();
+  }
+
+  #isMeant(id: MemberId): boolean {
+    return this.#only?.some((hub) => hub === id || hub === this.#options.seat.id) ?? true;
+  }
+
+  /** In a room too large for links between all, the session decides which links to make. */
+  #isWanted(id: MemberId): boolean {
+    return this.#isMeant(id) && (this.#visit?.session.relays.wants(id) ?? true);
+  }
+
+  /** Tells everybody how smoothly this tab runs. */
+  report(): void {
+    this.#visit?.session.reporter.report();
+  }
+
+  /** Replaces links, and the line to the signaling server, if they do not answer at once. */
+  probe(): void {
+    this.#signaling.probe();
+    this.#mesh?.restart('unless it lives');
+  }
+
+  /** The network has changed: replaces everything, the line to the signaling server first, since new links need it. */
+  restart(): void {
+    if (this.#restart.state === 'due') return;
+    const wait = Math.max(0, this.#restart.at + restartEveryMs - this.#clock.now());
+    this.#restart.state = 'due';
+    this.#clock.setTimeout(() => {
+      this.#restart = { at: this.#clock.now(), state: 'waits for signaling' };
+      this.#signaling.reopen();
+    }, wait);
+  }
+
+  /** The page is closing: tells everybody at once. The signaling server sees the line close. */
+  vanish(): void {
+    const reason = 'its tab was closed or reloaded';
+    this.#bots.vanish(reason);
+    this.#visit?.session.leave(reason);
+    this.#connector.close();
+  }
+
+  /** Leaves the room, or gives up entering it. `bots`: what happens to the seats of this tab's bots. */
+  leave(reason: Farewell, bots: 'kept' | 'forgotten' = 'kept'): void {
+    this.#hasLeft = true;
+    this.#bots.leave(reason, bots);
+    this.#visit?.session.leave(reason);
+    this.#mesh?.leave(reason);
+    if (reason === 'it went to the hall') this.#signaling.close();
+    else this.#signaling.leave();
+    this.#connector.close();
+    this.#meter.close();
+    this.#clock.close();
+  }
+
+  #pace(): TabPace {
+    const { presence } = this.#options.tab();
+    return { ...this.#meter.pace, presence, ...this.#slept };
+  }
+
+  async #onSignaling(
+    event: Extract<ToTab, { type: 'joined' | 'arrived' | 'departed' }>,
+  ): Promise<void> {
+    switch (event.type) {
+      case 'joined': {
+        const { code, founder, members } = event;
+        if (!isMemberId(founder)) return;
+        if (!this.#connector.mayBeFounder(founder, code)) return this.#distrust();
+        if (!this.#visit) await this.#goInside(code, founder, this.#options.wantsSeat);
+        if (event.delegation) void this.#visit?.session.gossip.keeper.hearOf(event.delegation);
+        // Those who went while this tab had no server.
+        const gone = [...this.#present.keys()].filter(
+          (id) => !members.some((one) => one.id === id),
+        );
+        for (const id of gone) this.#visit?.session.noteMember(id, { present: false });
+        this.#present.clear();
+        // Note all of them first: their number decides which links are made.
+        for (const member of members) this.#note(member);
+        for (const id of this.#present.keys()) this.#meet(id);
+        if (this.#restart.state !== 'waits for signaling') return;
+        this.#restart.state = 'done';
+        this.#mesh?.restart('at once');
+        return;
+      }
+      case 'arrived':
+        this.#note(event.member);
+        return this.#meet(event.member.id as MemberId);
+      case 'departed':
+        if (!isMemberId(event.member)) return;
+        this.#present.delete(event.member);
+        this.#mesh?.withdraw(event.member);
+        return this.#visit?.session.noteMember(event.member, { present: false });
+    }
+  }
+
+  /** The tab that hosts signaling names a founder that does not match the room code. */
+  #distrust(): void {
+    this.#signaling.leave();
+    const error = 'wrong-founder';
+    this.#tell({
+      type: 'signaling',
+      state: { state: 'refused', error, why: signalingErrors[error] },
+    });
+  }
+
+  /** The server keeps this member out. That counts only with a signed order that is no older than this tab's. */
+  async #keptOut(order: SignedOrder): Promise<void> {
+    if (!(await this.#visit?.session.gossip.keeper.believes(order))) return;
+    const type = admissionOf(order, this.#options.seat.id);
+    if (type === 'removed' || type === 'locked') this.#tell({ type });
+  }
+
+  /** The server's word alone ends no link: a member who has one waits for the signed order. */
+  #followIntoHall(): void {
+    const founder = this.#hallOf;
+    if (!founder || this.#options.rendezvous.via !== 'server') return;
+    const session = this.#visit?.session;
+    // Without any order it has only met other newcomers, and has nothing to lose.
+    const isLinked = session?.order && this.#mesh?.links().some(({ state }) => state === 'up');
+    const stays = session && !session.isInHall(session.id) && (isLinked || founder === session.id);
+    if (!stays) this.#tell({ type: 'moved', to: 'hall', founder });
+  }
+
+  /** The server has shown the order, which none of this member's links may have brought. */
+  async #sentToHall(order: SignedOrder): Promise<void> {
+    if (!isInHall(order, this.#options.seat.id)) return;
+    if (!(await this.#visit?.session.gossip.keeper.believes(order))) return;
+    if (this.#hallOf) this.#tell({ type: 'moved', to: 'hall', founder: this.#hallOf });
+  }
+
+  #onOrder({ order, orderBefore }: Adopted): void {
+    // The server may announce a newcomer before the order that admits it has come here.
+    for (const id of this.#present.keys()) {
+      if (!isMemberBy(orderBefore, id)) this.#meet(id);
+    }
+    // A removal that the seat had stored may have been undone since. Only the server's answer tells.
+    const { id } = this.#options.seat;
+    const wasIn = orderBefore !== null && admissionOf(orderBefore, id) !== 'removed';
+    if (wasIn && admissionOf(order, id) === 'removed') this.#tell({ type: 'removed' });
+  }
+
+  #note({ id, name }: PresentMember): void {
+    // A server that announces more than a room holds would fill this tab with connections.
+    const fits = this.#present.size < signalingLimits.membersPerRoomMax;
+    if (!isMemberId(id) || !(fits || this.#present.has(id))) return;
+    this.#visit?.session.noteMember(id, { name, present: true });
+    this.#present.set(id, name);
+  }
+
+  /** The session forgets a member who has had no link for a while, and only the server knows its name. */
+  #noteLinked(id: MemberId): void {
+    const name = this.#present.get(id);
+    if (name !== undefined) this.#visit?.session.noteMember(id, { name, present: true });
+  }
+
+  #meet(id: MemberId): void {
+    // A call shows this device's addresses, so the server's word is not enough for one.
+    const isAdmitted = isMemberBy(this.#visit?.session.order ?? null, id);
+    if (this.#present.has(id) && isAdmitted && this.#isWanted(id)) this.#mesh?.announce(id);
+  }
+
+  async #goInside(code: string, founder: MemberId, wantsSeat: boolean): Promise<void> {
+    const { platform, seat, rendezvous, draft } = this.#options;
+    if (seat.room === '') await seat.setRoom(code);
+    const peers = rendezvous.via === 'peers' ? { peers: rendezvous.place } : {};
+    await keepRoomRecord(seat, code, { facilitator: founder, wantsSeat, ...peers });
+    if (this.#visit || this.#hasLeft) return;
+    const member = openMember({
+      platform,
+      source: this.#bots.source(this.#connector.source(this.#signaling)),
+      seat,
+      clock: this.#clock,
+      patience: this.#patience,
+      code,
+      founder,
+      wantsSeat,
+      cameBackWiped: this.#options.cameBackWiped,
+      pace: () => this.#pace(),
+      facts: () => platform.deviceFacts(this.#signaling.iceServers),
+      ...(draft && { draft }),
+      isInTab: (id) => this.#bots.isInTab(id),
+      admits: ({ id }) => this.#isMeant(id) || elsewhere,
+      mayDial: (id, tab) => this.#isMeant(id) && this.#present.has(tab),
+    });
+    this.#mesh = member.mesh;
+    const { session } = member;
+    const facilitator = new Facilitator(session, (runner) => this.#connector.codeFor(runner));
+    const hall = hallOf(session, facilitator, this.#signaling);
+    const door = new DoorKeeper(session, facilitator, this.#signaling, hall);
+    const visit: Visit = {
+      code,
+      session,
+      facilitator,
+      door,
+      hall,
+      via: rendezvous.via,
+      group: this.#options.group,
+      home: null,
+      bots: this.#bots,
+      leave: (reason) => this.leave(reason),
+    };
+    this.#visit = visit;
+    session.listen((news) => {
+      if (news.type === 'charter') this.#onOrder(news);
+      if (news.type === 'link' && news.status.state === 'up') this.#noteLinked(news.status.peer);
+      // Later, because the session is in the middle of a step.
+      if (this.#hallOf) this.#clock.setTimeout(() => this.#followIntoHall(), 0);
+    });
+    keepHallDoor(visit);
+    await hall.begin();
+    await door.begin();
+    await session.begin();
+    if (this.#hasLeft) return;
+    this.#tell({ type: 'inside', visit });
+    await this.#bots.begin(member, visit);
+  }
+}

@@ -1,0 +1,430 @@
+/**
+ * The tab's line to the signaling server: enters a room, proves this member's key, and reconnects. Newcomers need it.
+ * The server is not believed about authority: it cannot change the founder, and its refusals put nobody out of a room.
+ */
+import type { HelloSigner } from '#runtime/mesh/hello.ts';
+import { bytesToHex, concatBytes, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { SignedOrder } from '#signaling/rules/authority.ts';
+import {
+  closeReasons,
+  signalingErrors,
+  signalingLimits,
+  proofText,
+  relayHeaderBytes,
+  type SignalingError,
+  type PresentMember,
+  type ToServer,
+  type ToTab,
+} from '#signaling/rules/messages.ts';
+import type { Bytes } from '#runtime/mesh/framing.ts';
+import type { Relay, Signaling } from '#runtime/mesh/signaling.ts';
+import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
+import { buildVersion } from '#runtime/version/version.ts';
+import type { SignalingLine, OpenSignalingLine } from './signaling-line.ts';
+import {
+  parseToTab,
+  plainServer,
+  type EntryKind,
+  type SignalingEvent,
+  type SignalingState,
+} from './signaling-events.ts';
+
+export type { EntryKind, SignalingEvent, SignalingState };
+
+export interface SignalingClientOptions {
+  readonly open: OpenSignalingLine;
+  readonly member: PresentMember;
+  readonly signer: HelloSigner;
+  readonly clock: Clock;
+  /** The newest order that this tab knows. A restarted server makes the room again from it. */
+  readonly order: () => SignedOrder | null;
+  /** In [0, 1): spreads the return of a whole room to a restarted server. */
+  readonly random?: () => number;
+}
+
+const firstPauseMs = 500;
+const longestPauseMs = 15_000;
+/** The server answers, and its answer changes as soon as the facilitator has reloaded. */
+const otherVersionPauseMs = 3_000;
+/** Time for an answer after the line was opened, or after a proof or a ping was sent. */
+const answerMs = 10_000;
+/** A line on which nothing has come for this long gets a ping. */
+const quietMs = 10_000;
+/** Time for the answer to a ping when there is a reason to doubt the line. */
+const doubtMs = 3_000;
+/** Enough for an offer and its candidates from each of a few peers. A flood must not fill the memory. */
+const earlySignalsMax = 512;
+/** Errors after which it helps to try again. After all others the answer would be the same. */
+const passing: readonly SignalingError[] = ['too-fast', 'server-full', 'room-busy'];
+/** More of them for a member that was in the room: the server may know less than its tab, or a script may have its place. */
+const passingForMembers: readonly SignalingError[] = [
+  'no-such-room',
+  'room-full',
+  'name-taken',
+  'room-locked',
+  'removed',
+  'wrong-founder',
+];
+/** The server's own reason may be false, so a member does not read it. */
+const notLetIn = 'The server does not let this tab in.';
+/**
+ * After a wipe, the old seat gives its name back on the old line, and the entry on the new line can overtake that. So the
+ * new member asks again, at most this often.
+ */
+const oldNameRetriesMax = 3;
+const oldNameHeld = 'The server still keeps your name for your old seat.';
+
+type Entered = Extract<ToTab, { type: 'joined' | 'inHall' }>;
+type Request = Exclude<ToServer, { type: EntryKind['type'] }>;
+
+export class SignalingClient implements Signaling, Relay {
+  #entry: EntryKind | null = null;
+  #state: SignalingState = { state: 'closed' };
+  #line: SignalingLine | null = null;
+  #inside = false;
+  /** Whether the last entry led into the hall. */
+  #isInHall = false;
+  #failures = 0;
+  /** For the next step: a new line, a ping, or giving up this line. */
+  #timer: TimerHandle | null = null;
+  /** When the last message came; `-Infinity` while a ping has no answer. */
+  #heardAt = 0;
+  #iceServers: readonly RTCIceServer[] = [];
+  /** Given only inside a room. The server renews their credentials. */
+  #turnServers: readonly RTCIceServer[] = [];
+  #listeners = new Set<(event: SignalingEvent) => void>();
+  #signals = new Set<(from: MemberId, data: string) => void>();
+  /** Signals that came before anybody listened: a peer may dial before this tab has opened its disk. */
+  #early: [from: MemberId, data: string][] = [];
+  #undelivered = new Set<(to: MemberId) => void>();
+  #relayed = new Set<(from: MemberId, bytes: Uint8Array) => void>();
+  #hallFrames = new Set<(from: MemberId, bytes: Uint8Array) => void>();
+  /** For a facilitator: who is in the hall. Their frames must not reach the links. */
+  #hallGuests = new Set<string>();
+  #lost = new Set<() => void>();
+  /** Messages dropped because they were malformed, oversized or out of turn. */
+  badMessages = 0;
+
+  constructor(private readonly options: SignalingClientOptions) {}
+
+  get state(): SignalingState {
+    return this.#state;
+  }
+
+  get connected(): boolean {
+    return this.#inside;
+  }
+
+  get iceServers(): readonly RTCIceServer[] {
+    return [...this.#iceServers, ...this.#turnServers];
+  }
+
+  /** Opens, joins or resumes a room. The answer is a `joined` or `inHall` event, or a state that says why not. */
+  enter(entry: EntryKind): void {
+    this.#hangUp();
+    this.#entry = entry;
+    this.#failures = 0;
+    this.#become({ state: 'connecting' });
+    this.#connect();
+  }
+
+  /** Reconnects at once if this tab has been in the room: after a change of network the old connection may be dead. */
+  reopen(): void {
+    if (this.#entry?.type === 'resume' && this.#state.state !== 'refused') this.enter(this.#entry);
+  }
+
+  /** After a sleep: replaces the line unless it answers soon. */
+  probe(): void {
+    if (this.#inside) this.#ping(doubtMs);
+    else this.reopen();
+  }
+
+  /** Shows the server an order. It is dropped while there is no connection. */
+  carry(order: SignedOrder): void {
+    this.#request({ type: 'order', order });
+  }
+
+  /** Facilitators only: tells the server who has made a link, and which `guests` (packed ids) have spoken in the hall. */
+  reportLinked(members: readonly MemberId[], guests: string): void {
+    this.#request({ type: 'linked', members: [...members], ...(guests !== '' && { guests }) });
+  }
+
+  leave(): void {
+    this.#request({ type: 'leave' });
+    this.close();
+  }
+
+  /** Hangs up for good, as a page that closes. */
+  close(): void {
+    this.#hangUp();
+    this.#entry = null;
+    this.#become({ state: 'closed' });
+  }
+
+  send(to: MemberId, data: string): void {
+    if (data.length <= signalingLimits.signalCharactersMax)
+      this.#request({ type: 'signal', to, data });
+  }
+
+  relay(to: MemberId, bytes: Bytes): void {
+    if (this.#inside) this.#line?.send(concatBytes(hexToBytes(to), bytes));
+  }
+
+  /** Returns a function that stops listening. */
+  on(listener: (event: SignalingEvent) => void): () => void {
+    return listen(this.#listeners, listener);
+  }
+
+  onSignal(receive: (from: MemberId, data: string) => void): () => void {
+    const early = this.#early;
+    this.#early = [];
+    for (const [from, data] of early) receive(from, data);
+    return listen(this.#signals, receive);
+  }
+
+  onUndelivered(failed: (to: MemberId) => void): () => void {
+    return listen(this.#undelivered, failed);
+  }
+
+  onRelayed(receive: (from: MemberId, bytes: Uint8Array) => void): () => void {
+    return listen(this.#relayed, receive);
+  }
+
+  /** Frames between a guest of the hall and a facilitator. */
+  onHallFrame(receive: (from: MemberId, bytes: Uint8Array) => void): () => void {
+    return listen(this.#hallFrames, receive);
+  }
+
+  onLost(lost: () => void): () => void {
+    return listen(this.#lost, lost);
+  }
+
+  #connect(): void {
+    const entry = this.#entry;
+    if (entry === null) return;
+    const line = this.options.open(entry, {
+      heard: (message) => {
+        if (this.#line === line) this.#receive(line, message);
+      },
+      ended: (code, why) => {
+        if (this.#line !== line) return;
+        if (code === closeReasons.replaced) this.#refuse('replaced');
+        else this.#retry(why);
+      },
+    });
+    this.#line = line;
+    this.#expectAnswer();
+  }
+
+  #receive(line: SignalingLine, data: unknown): void {
+    this.#heardAt = this.options.clock.now();
+    if (data instanceof ArrayBuffer) return this.#onRelayed(new Uint8Array(data));
+    const message = parseToTab(data);
+    if (message === null) return void this.badMessages++;
+    if (message.type === 'welcome') {
+      this.#iceServers = message.iceServers.map(plainServer);
+      void this.#prove(line, message.nonce);
+    } else if (message.type === 'turn') this.#turnServers = message.iceServers.map(plainServer);
+    else if (message.type === 'joined' || message.type === 'inHall') this.#onEntered(message);
+    else if (message.type === 'error') this.#onError(message);
+    else if (message.type === 'wait') this.#onWait();
+    else if (message.type === 'pong') return;
+    // The signaling server sends news of a room only to its members.
+    else if (!this.#inside) this.badMessages++;
+    else this.#onNews(message);
+  }
+
+  async #prove(line: SignalingLine, nonce: string): Promise<void> {
+    const entry = this.#entry;
+    if (entry === null) return;
+    const { member, signer } = this.options;
+    const code = entry.type === 'create' ? '' : entry.code;
+    const signature = await signer.sign(utf8ToBytes(proofText(nonce, code, member.id)));
+    if (line !== this.#line || entry !== this.#entry) return;
+    const asked = entry.type === 'resume' ? { ...entry, order: this.options.order() } : entry;
+    const message: ToServer = {
+      ...asked,
+      member,
+      proof: bytesToHex(signature),
+      version: buildVersion,
+    };
+    line.send(JSON.stringify(message));
+    this.#expectAnswer();
+  }
+
+  #onEntered(message: Entered): void {
+    if (!this.#isAskedFor(message)) return this.#onRefusal('wrong-founder');
+    this.#watchLine();
+    this.#failures = 0;
+    this.#inside = true;
+    this.#isInHall = message.type === 'inHall';
+    this.#hallGuests.clear();
+    // From now on it reconnects with `resume`: the server may have forgotten the room.
+    this.#entry = { type: 'resume', code: message.code, founder: message.founder as MemberId };
+    this.#become({ state: 'connected' });
+    this.#emit(message);
+  }
+
+  #isAskedFor({ code, founder }: Entered): boolean {
+    const entry = this.#entry;
+    if (entry === null) return false;
+    if (entry.type === 'create') return founder === this.options.member.id;
+    return code === entry.code && founder === (entry.founder ?? founder);
+  }
+
+  #onWait(): void {
+    if (this.#inside) return void this.badMessages++;
+    this.#watchLine();
+    // If others push it off the list of those who wait, it asks again at once.
+    this.#failures = 0;
+    this.#become({ state: 'waiting' });
+  }
+
+  #onNews(
+    message: Exclude<ToTab, Entered | { type: 'welcome' | 'turn' | 'wait' | 'pong' | 'error' }>,
+  ): void {
+    if (message.type === 'signal') return this.#onSignal(message.from as MemberId, message.data);
+    if (message.type === 'hall') this.#noteHall(message);
+    if (message.type === 'arrived') this.#hallGuests.delete(message.member.id);
+    this.#emit(message);
+  }
+
+  #noteHall({ came, left }: Extract<ToTab, { type: 'hall' }>): void {
+    for (const id of left) this.#hallGuests.delete(id);
+    for (const { id } of came) {
+      if (this.#hallGuests.size < signalingLimits.hallGuestsMax) this.#hallGuests.add(id);
+    }
+  }
+
+  #onSignal(from: MemberId, data: string): void {
+    if (this.#signals.size === 0 && this.#early.length < earlySignalsMax) {
+      this.#early.push([from, data]);
+    }
+    for (const receive of this.#signals) receive(from, data);
+  }
+
+  #onRelayed(frame: Uint8Array): void {
+    if (!this.#inside || frame.byteLength <= relayHeaderBytes) return void this.badMessages++;
+    const from = bytesToHex(frame.subarray(0, relayHeaderBytes)) as MemberId;
+    const receivers =
+      this.#isInHall || this.#hallGuests.has(from) ? this.#hallFrames : this.#relayed;
+    for (const receive of receivers) receive(from, frame.subarray(relayHeaderBytes));
+  }
+
+  #onError({ error, about, order }: Extract<ToTab, { type: 'error' }>): void {
+    if (this.#inside && error === 'not-there' && about !== undefined) {
+      for (const failed of this.#undelivered) failed(about as MemberId);
+      return;
+    }
+    // Signaling of 0.2.0 and earlier cannot read an entry that names a version.
+    if (error === 'other-version' || (error === 'bad-message' && !this.#inside)) {
+      return this.#onOtherVersion();
+    }
+    const endsPlace = ['replaced', 'removed', 'room-locked', 'room-full'].includes(error);
+    if (this.#inside && !endsPlace) {
+      return this.#emit({ type: 'failed', error, why: signalingErrors[error] });
+    }
+    this.#onRefusal(error);
+    if (order) this.#emit({ type: 'keptOut', order });
+  }
+
+  #onOtherVersion(): void {
+    if (this.#entry?.type !== 'resume') return this.#refuse('other-version');
+    this.#hangUp();
+    this.#become({ state: 'other version' });
+    // A whole hall that asked so often would use up the entries of its address.
+    this.#connectAfter(this.#isInHall ? longestPauseMs : otherVersionPauseMs);
+  }
+
+  #onRefusal(error: SignalingError): void {
+    if (passing.includes(error)) this.#retry(signalingErrors[error]);
+    else if (this.#entry?.type === 'resume' && passingForMembers.includes(error)) {
+      this.#retry(notLetIn);
+    } else if (error === 'name-taken' && this.#waitsForOldName) this.#retry(oldNameHeld);
+    else this.#refuse(error);
+  }
+
+  get #waitsForOldName(): boolean {
+    const isWiped = this.#entry?.type === 'join' && this.#entry.wiped === true;
+    return isWiped && this.#failures < oldNameRetriesMax;
+  }
+
+  #refuse(error: SignalingError): void {
+    this.#hangUp();
+    this.#become({ state: 'refused', error, why: signalingErrors[error] });
+  }
+
+  #retry(why: string): void {
+    this.#hangUp();
+    const pause = Math.min(longestPauseMs, firstPauseMs * 2 ** Math.min(this.#failures, 10));
+    this.#failures++;
+    this.#become({ state: 'reconnecting', why });
+    this.#connectAfter(pause);
+  }
+
+  #connectAfter(pause: number): void {
+    const spread = 0.5 + (this.options.random ?? Math.random)();
+    this.#setTimer(pause * spread, () => this.#connect());
+  }
+
+  #expectAnswer(): void {
+    this.#setTimer(answerMs, () => this.#retry(''));
+  }
+
+  /** A line can die without an event: on another access point, or behind a NAT that has forgotten it. */
+  #watchLine(): void {
+    const leftMs = this.#heardAt + quietMs - this.options.clock.now();
+    if (leftMs < 1) this.#ping(answerMs);
+    else this.#setTimer(leftMs, () => this.#watchLine());
+  }
+
+  /** Any message counts as an answer. */
+  #ping(limitMs: number): void {
+    this.#heardAt = -Infinity;
+    this.#line?.send(JSON.stringify({ type: 'ping' } satisfies ToServer));
+    this.#setTimer(limitMs, () =>
+      this.#heardAt > -Infinity ? this.#watchLine() : this.#retry(''),
+    );
+  }
+
+  #setTimer(ms: number, fn: () => void): void {
+    this.#cancelTimer();
+    this.#timer = this.options.clock.setTimeout(fn, ms);
+  }
+
+  #hangUp(): void {
+    this.#cancelTimer();
+    const line = this.#line;
+    const wasInside = this.#inside;
+    this.#line = null;
+    this.#inside = false;
+    this.#early = [];
+    line?.close();
+    if (wasInside) for (const lost of this.#lost) lost();
+  }
+
+  #request(request: Request): void {
+    const text = JSON.stringify(request);
+    if (this.#inside && text.length <= signalingLimits.messageBytesMax) this.#line?.send(text);
+  }
+
+  #cancelTimer(): void {
+    if (this.#timer !== null) this.options.clock.clear(this.#timer);
+    this.#timer = null;
+  }
+
+  #become(state: SignalingState): void {
+    this.#state = state;
+    this.#emit({ type: 'state', state });
+  }
+
+  #emit(event: SignalingEvent): void {
+    for (const listener of this.#listeners) listener(event);
+  }
+}
+
+function listen<T>(listeners: Set<T>, listener: T): () => void {
+  listeners.add(listener);
+  return () => void listeners.delete(listener);
+}

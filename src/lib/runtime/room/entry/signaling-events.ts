@@ -1,0 +1,62 @@
+/** Events of the signaling client, and the parser for messages of the server. */
+import * as v from 'valibot';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { SignedOrder } from '#signaling/rules/authority.ts';
+import { parseSmallJson } from '#signaling/rules/inbound.ts';
+import {
+  signalingLimits,
+  toTabSchema,
+  type SignalingError,
+  type ToTab,
+} from '#signaling/rules/messages.ts';
+
+export type SignalingState =
+  | { readonly state: 'connecting' }
+  /** A facilitator has to approve this member first. */
+  | { readonly state: 'waiting' }
+  | { readonly state: 'connected' }
+  /** It tries again by itself. `why` is empty if the server cannot be reached. */
+  | { readonly state: 'reconnecting'; readonly why: string }
+  /** A member whose room runs another version. It tries again, since the facilitator may reload. */
+  | { readonly state: 'other version' }
+  /** It does not try again. `why` is a sentence for the person. */
+  | { readonly state: 'refused'; readonly error: SignalingError; readonly why: string }
+  | { readonly state: 'closed' };
+
+/** What the signaling server reports. */
+export type SignalingEvent =
+  | Extract<ToTab, { type: 'joined' | 'inHall' | 'arrived' | 'departed' | 'waiting' | 'hall' }>
+  | { readonly type: 'state'; readonly state: SignalingState }
+  /** The server keeps this member out, and shows this order for it. Nobody has checked it yet. */
+  | { readonly type: 'keptOut'; readonly order: SignedOrder }
+  /** A request failed; `why` is a sentence for the person. */
+  | { readonly type: 'failed'; readonly error: SignalingError; readonly why: string };
+
+export type EntryKind =
+  | { readonly type: 'create' }
+  /** `founder`: from the link, absent for a typed code. `wiped`: this member replaces one whose disk was wiped. */
+  | {
+      readonly type: 'join';
+      readonly code: string;
+      readonly founder?: MemberId;
+      readonly wiped?: true;
+    }
+  | { readonly type: 'resume'; readonly code: string; readonly founder: MemberId };
+
+/** `null` when it is not a message of the signaling server. */
+export function parseToTab(data: unknown): ToTab | null {
+  if (typeof data !== 'string' || data.length > signalingLimits.messageBytesMax) return null;
+  const result = v.safeParse(toTabSchema, parseSmallJson(data), { abortEarly: true });
+  return result.success ? result.output : null;
+}
+
+type Server = Extract<ToTab, { type: 'welcome' }>['iceServers'][number];
+
+/** Leaves out missing fields: RTCPeerConnection does not accept `undefined`. */
+export function plainServer({ urls, username, credential }: Server): RTCIceServer {
+  return {
+    urls,
+    ...(username === undefined ? {} : { username }),
+    ...(credential === undefined ? {} : { credential }),
+  };
+}

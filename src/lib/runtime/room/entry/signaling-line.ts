@@ -1,0 +1,40 @@
+/**
+ * The connection between a tab and the signaling of its room: a WebSocket to a server, or a call to the hosting tab.
+ */
+import type { Bytes } from '#runtime/mesh/framing.ts';
+import type { EntryKind } from './signaling-events.ts';
+import type { PagePlatform } from '#runtime/platform/platform.ts';
+
+export interface SignalingLine {
+  /** Only after the first message has come. Drops the message if the line has closed. */
+  send(message: string | Bytes): void;
+  /** Closes the line after what was sent before. No event follows. */
+  close(): void;
+}
+
+export interface SignalingLineEvents {
+  /** A text, or the bytes of a relayed frame. */
+  heard(message: unknown): void;
+  /** Last event. `code` is one of `closeReasons` or any other; `why` is a sentence, or empty. */
+  ended(code: number, why: string): void;
+}
+
+/** Opens a line for `entry`. Never calls back before it returns. */
+export type OpenSignalingLine = (entry: EntryKind, events: SignalingLineEvents) => SignalingLine;
+
+/** The first letter of the code, by which a proxy chooses between several servers. The rest stays out of its log. */
+function queryOf(entry: EntryKind): string {
+  return entry.type === 'create' ? '' : `?room=${entry.code.slice(0, 1)}`;
+}
+
+/** A line over a WebSocket to the server at `url`. */
+export function overWebSocket(
+  platform: Pick<PagePlatform, 'openSocket'>,
+  url: string,
+): OpenSignalingLine {
+  return (entry, events) =>
+    platform.openSocket(url + queryOf(entry), {
+      message: (data) => events.heard(data),
+      close: (code) => events.ended(code, ''),
+    });
+}

@@ -1,0 +1,96 @@
+/**
+ * A tab in its room, as a member or as a guest in the hall. When the room moves it, the tab hangs up and enters again
+ * from the other side, with the same seat. The code of members loads only for members.
+ */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { Farewell } from '#runtime/mesh/farewells.ts';
+import { HallEntry } from './hall-entry.ts';
+import type { EnterNews } from './room-entry.ts';
+import { keepRoomRecord, roomRecordOf } from './room-record.ts';
+import type { TabSession, TabSessionOptions } from './tab-session.ts';
+import type { MemberPlatform, PagePlatform } from '#runtime/platform/platform.ts';
+
+export interface StayOptions extends Omit<TabSessionOptions, 'platform'> {
+  readonly platform: PagePlatform;
+  /** Whether the link says that the room has a hall. It only decides which side asks the server first. */
+  readonly expectsHall: boolean;
+  /** Resolves to `null` if the code did not load. */
+  readonly loadMembers: () => Promise<{
+    readonly TabSession: typeof TabSession;
+    readonly platform: MemberPlatform;
+  } | null>;
+}
+
+export class Stay {
+  readonly #options: StayOptions;
+  readonly #tell: (news: EnterNews) => void;
+  /** `null` while the tab moves. */
+  #side: TabSession | HallEntry | null = null;
+  #hasLeft = false;
+
+  constructor(options: StayOptions, tell: (news: EnterNews) => void) {
+    this.#options = options;
+    this.#tell = tell;
+  }
+
+  /** What follows the life of the tab; `null` while the tab moves. */
+  get side(): Pick<TabSession, 'report' | 'probe' | 'restart' | 'vanish'> | null {
+    return this.#side;
+  }
+
+  /** Enters where this seat was last. */
+  async go(): Promise<void> {
+    const { seat, expectsHall } = this.#options;
+    const record = await roomRecordOf(seat, seat.room);
+    const isInHall = record ? record.isInHall : expectsHall;
+    await this.#enter(isInHall ? 'hall' : 'members');
+  }
+
+  /** Joins the group with this code; `false` if there is none. */
+  async choose(code: string): Promise<boolean> {
+    const side = this.#side;
+    return side !== null && !(side instanceof HallEntry) && side.choose(code);
+  }
+
+  /** Leaves the room, or gives up entering it, and gives the seat back. */
+  leave(reason: Farewell): void {
+    if (this.#hasLeft) return;
+    this.#hasLeft = true;
+    this.#side?.leave(reason);
+    this.#options.seat.close();
+  }
+
+  async #enter(where: 'hall' | 'members'): Promise<void> {
+    const { rendezvous, loadMembers } = this.#options;
+    let side: TabSession | HallEntry;
+    const tell = (news: EnterNews): void => {
+      if (side === this.#side) this.#onNews(side, news);
+    };
+    if (where === 'hall' && rendezvous.via === 'server') {
+      if (this.#hasLeft) return;
+      side = new HallEntry({ ...this.#options, url: rendezvous.url }, tell);
+    } else {
+      const code = await loadMembers();
+      if (!code || this.#hasLeft) return;
+      side = new code.TabSession({ ...this.#options, platform: code.platform }, tell);
+    }
+    this.#side = side;
+    await side.go();
+  }
+
+  #onNews(side: TabSession | HallEntry, news: EnterNews): void {
+    this.#tell(news);
+    if (news.type !== 'moved' || this.#hasLeft) return;
+    this.#side = null;
+    if (side instanceof HallEntry) side.vanish();
+    else side.leave('it went to the hall');
+    void this.#move(news.to, news.founder);
+  }
+
+  async #move(to: 'hall' | 'members', founder: MemberId): Promise<void> {
+    const { seat, wantsSeat } = this.#options;
+    const record = { facilitator: founder, wantsSeat, isInHall: to === 'hall' };
+    await keepRoomRecord(seat, seat.room, record);
+    await this.#enter(to);
+  }
+}

@@ -1,0 +1,77 @@
+/**
+ * Whether the room is frozen for this tab: as ordered, until {@link freezeMsMax} after the order or the last step, and
+ * only while a facilitator is here who could end it.
+ */
+import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
+import { freezeMsMax, type Charter } from '../charter/charter.ts';
+
+export class Freeze {
+  readonly #clock: Clock;
+  readonly #changed: (frozen: boolean) => void;
+  #ordered: number | null = null;
+  #byHand = false;
+  #timer: TimerHandle | null = null;
+  #until: number | null = null;
+  #isSuspended = false;
+  /** The last value passed to `changed`. */
+  #told = false;
+
+  /** `changed` is called at every change, whether ordered or because the freeze has lapsed. */
+  constructor(clock: Clock, changed: (frozen: boolean) => void) {
+    this.#clock = clock;
+    this.#changed = changed;
+  }
+
+  get frozen(): boolean {
+    return this.until !== null;
+  }
+
+  /** Whether people may let single messages and timers pass. */
+  get isByHand(): boolean {
+    return this.frozen && this.#byHand;
+  }
+
+  /** When the freeze lapses, in ms since 1970 by this device's clock; `null`: the room is not frozen. */
+  get until(): number | null {
+    return this.#isSuspended ? null : this.#until;
+  }
+
+  /** Follows the newest charter. Orders about other things do not prolong a freeze. */
+  order({ frozen: since, byHand }: Pick<Charter, 'frozen' | 'byHand'>): void {
+    this.#byHand = byHand;
+    if (since === this.#ordered) return;
+    this.#ordered = since;
+    this.#become(since === null ? null : this.#clock.wallClock() + freezeMsMax);
+  }
+
+  /** Somebody took a step by hand. */
+  prolong(): void {
+    if (this.isByHand) this.#become(this.#clock.wallClock() + freezeMsMax);
+  }
+
+  /** All facilitators are gone: time runs again. */
+  suspend(): void {
+    this.#isSuspended = true;
+    this.#tell();
+  }
+
+  /** A facilitator is here: the order holds again, unless it has lapsed. */
+  resume(): void {
+    this.#isSuspended = false;
+    this.#tell();
+  }
+
+  #become(until: number | null): void {
+    if (this.#timer !== null) this.#clock.clear(this.#timer);
+    const lapse = (): void => this.#become(null);
+    this.#timer = until === null ? null : this.#clock.setTimeout(lapse, freezeMsMax);
+    this.#until = until;
+    this.#tell();
+  }
+
+  #tell(): void {
+    if (this.frozen === this.#told) return;
+    this.#told = this.frozen;
+    this.#changed(this.frozen);
+  }
+}

@@ -1,0 +1,165 @@
+/** The founding statement of an epoch: who votes, under which rules and timing, from which state. */
+import * as v from 'valibot';
+import { canonical } from '#protocols/shared/kit/encoding/canonical.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { digestSchema, sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
+import { sharesNeeded } from '#protocols/shared/kit/signatures/threshold.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { switchesProblem, votersMinOf } from '#protocols/shared/contract/switches.ts';
+import { paceSchema, timingOf } from '#protocols/shared/contract/timing.ts';
+import { protocolNamed, roomProtocolNames, type RoomProtocolName } from '#protocols/registry.ts';
+import { nameSchema } from '#signaling/rules/names.ts';
+import type { EpochSetting } from '#runtime/tab/worker-messages.ts';
+import { shareKeySchema } from '../accountability/share-keys.ts';
+
+export const publicKeySchema = v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/));
+export const roomFieldSchema = v.pipe(v.string(), v.maxLength(16));
+export const protocolSchema = v.picklist(roomProtocolNames);
+
+const planNameSchema = v.pipe(v.string(), v.regex(/^[a-z][a-z-]{0,63}$/));
+
+/** Names of switches, each once. Unknown names have no effect. */
+export const switchesSchema = v.pipe(
+  v.array(planNameSchema),
+  v.maxLength(16),
+  v.check((names) => new Set(names).size === names.length, 'a switch twice'),
+);
+
+/** Whether replicas make aggregates in an epoch with these switches: then each seat needs a BLS key. */
+export function isSharing(protocol: RoomProtocolName, switches: readonly string[]): boolean {
+  return protocolNamed(protocol).sharing?.(switches) ?? false;
+}
+
+const hexSchema = (digits: number) => v.pipe(v.string(), v.length(digits), v.regex(/^[0-9a-f]*$/));
+const perSeat = (digits: number) =>
+  v.pipe(v.array(hexSchema(digits)), v.maxLength(limits.votersMax));
+
+/** The threshold keys: see `Deal` in `host/crypto/threshold-bls.ts`. Each seat checks its own part. */
+const dealSchema = v.strictObject({
+  commitments: v.strictObject({ COIN: perSeat(192), DECRYPT: perSeat(192) }),
+  dealerKey: publicKeySchema,
+  sealed: perSeat(160),
+});
+
+export const genesisSchema = v.pipe(
+  v.strictObject({
+    version: v.literal(1),
+    room: roomFieldSchema,
+    /** From 1. */
+    epoch: integerSchema,
+    protocol: protocolSchema,
+    protocolVersion: integerSchema,
+    profile: paceSchema,
+    /** The voters. Their order sets the places on the ring and the columns of vector clocks. */
+    roster: v.pipe(
+      v.array(
+        v.strictObject({
+          id: replicaIdSchema,
+          publicKey: publicKeySchema,
+          name: nameSchema,
+          /** Present exactly if the protocol makes aggregates. */
+          shareKey: v.exactOptional(shareKeySchema),
+        }),
+      ),
+      v.minLength(1),
+      v.maxLength(limits.votersMax),
+      v.check(
+        (roster) => new Set(roster.map(({ id }) => id)).size === roster.length,
+        'a seat twice',
+      ),
+    ),
+    /** Present exactly if the protocol needs threshold keys. */
+    deal: v.exactOptional(dealSchema),
+    /** The end of the previous epoch, where this one continues; `null`: it starts empty. */
+    carried: v.nullable(
+      v.strictObject({ cluster: digestSchema, index: integerSchema, state: digestSchema }),
+    ),
+    /** A classic bug that every replica of this epoch has, by its name in the harness; `null`: none. */
+    bug: v.nullable(planNameSchema),
+    /** The protocol's switches that are on, by name. */
+    switches: switchesSchema,
+    /**
+     * Milliseconds since 1970 on the facilitator's machine. An epoch that waits for a `stop` keeps the time of the one
+     * before, so that two facilitators who order the same one name the same cluster.
+     */
+    createdAt: integerSchema,
+  }),
+  v.check(
+    ({ protocol, switches }) =>
+      switchesProblem(switches, protocolNamed(protocol).switches) === null,
+    'switches that exclude each other',
+  ),
+  v.check(
+    ({ protocol, switches, roster }) =>
+      roster.every(({ shareKey }) => (shareKey !== undefined) === isSharing(protocol, switches)),
+    'BLS keys where none are used, or none where they are',
+  ),
+  v.check(({ protocol, roster: { length: n }, deal }) => {
+    if (!protocolNamed(protocol).isDealt) return deal === undefined;
+    const isOfDegreeF = ({ length }: string[]) => length === sharesNeeded(n);
+    return deal?.sealed.length === n && Object.values(deal.commitments).every(isOfDegreeF);
+  }, 'threshold keys that do not fit the protocol or the roster'),
+);
+export type Genesis = v.InferOutput<typeof genesisSchema>;
+export type RosterSeat = Genesis['roster'][number];
+
+/** What the facilitator signs. */
+export const genesisText = (genesis: Genesis): string => `synod/genesis/1 ${canonical(genesis)}`;
+
+/** 64 hex digits that name the cluster, in full. */
+export const genesisDigest = (genesis: Genesis): string => sha256Hex(genesisText(genesis));
+
+/** Whether `genesis` starts with the store at which `before` ended. */
+export const continues = (genesis: Genesis, before: Genesis): boolean =>
+  genesis.carried?.cluster === genesisDigest(before);
+
+/** Whether both have the same number, rules and seats. Two orders of one plan may differ in names and random keys. */
+export const isSamePlan = (one: Genesis, other: Genesis): boolean =>
+  isSame(planOf(one), planOf(other));
+
+function planOf({ epoch, protocol, profile, roster, bug, switches }: Genesis) {
+  return { epoch, protocol, profile, seats: roster.map(({ id }) => id), bug, switches };
+}
+
+/** The short name of the cluster that every envelope carries: 16 hex digits. */
+export const clusterOf = (genesis: Genesis): string => genesisDigest(genesis).slice(0, 16);
+
+/** The settings for the epoch's replicas and clients. */
+export function settingOf(genesis: Genesis): EpochSetting {
+  return {
+    cluster: clusterOf(genesis),
+    genesis: genesisDigest(genesis),
+    number: genesis.epoch,
+    protocol: genesis.protocol,
+    voters: genesis.roster.map(({ id }) => id),
+    keys: genesis.roster.map(({ publicKey }) => publicKey),
+    shareKeys: genesis.roster.flatMap(({ shareKey }) => shareKey?.key ?? []),
+    ...(genesis.deal && { deal: genesis.deal }),
+    timing: timingOf(genesis.profile),
+    bug: genesis.bug,
+    switches: genesis.switches,
+  };
+}
+
+/** Why a replica of this page cannot take part, in words, or `null`. It would reject all signatures of the others. */
+export function versionProblem({ protocol, protocolVersion }: Genesis): string | null {
+  const { title, version } = protocolNamed(protocol);
+  if (protocolVersion === version) return null;
+  const which = protocolVersion < version ? 'an older' : 'a newer';
+  return `This epoch runs ${which} ${title} than this page has. Reload every tab, then start a new epoch.`;
+}
+
+/** Why an epoch with this roster cannot start, in words, or `null`. */
+export function rosterProblem(
+  protocol: Genesis['protocol'],
+  seats: number,
+  on: readonly string[] = [],
+): string | null {
+  const { title, votersMax } = protocolNamed(protocol);
+  const votersMin = votersMinOf(protocolNamed(protocol), on);
+  if (seats < votersMin)
+    return `${title} needs at least ${votersMin === 1 ? 'one seat' : `${votersMin} seats`}; there are ${seats}.`;
+  if (seats > votersMax) return `${title} takes at most ${votersMax} seats; there are ${seats}.`;
+  return null;
+}

@@ -1,0 +1,129 @@
+/**
+ * Checks whether this epoch was linearizable so far: collects the histories of all clients, and has a worker look for
+ * one order that explains all answers.
+ */
+import type { ClientId, MemberId } from '#protocols/shared/contract/ids.ts';
+import type { Served } from '#protocols/shared/contract/client.ts';
+import type {
+  HistoryOperation,
+  HistoryVerdict,
+} from '#protocols/shared/checking/linearizability/index.ts';
+import { operationsMax } from '#runtime/tab/client/client-history.ts';
+import { judge } from '#runtime/tab/client/judge.ts';
+import type { Clock } from '#runtime/tab/clock.ts';
+import type { EpochRun } from './epoch-run.ts';
+import type { Gossip } from '../relays/gossip.ts';
+import { Histories, historyReport, type HistoryReport, type RoomHistory } from './histories.ts';
+import { jointHistory } from './joint-history.ts';
+import type { HistoryMessage } from '../messages.ts';
+import type { MemberPlatform } from '#runtime/platform/platform.ts';
+
+export type InquiryProgress =
+  | { readonly step: 'gathering'; readonly answered: number; readonly members: number }
+  | { readonly step: 'checking'; readonly checked: number; readonly keys: number };
+
+export interface InquiryResult extends Omit<RoomHistory, 'histories'> {
+  readonly verdict: HistoryVerdict;
+  /** The members that were asked for their histories. This tab cannot know whether those are true and complete. */
+  readonly asked: readonly MemberId[];
+  /** Number of clients, and of operations that were checked. */
+  readonly clients: number;
+  readonly operations: number;
+  readonly keys: number;
+  /** The greatest uncertainty about the clock of another tab, in ms. */
+  readonly errorMs: number;
+}
+
+/** How long to wait for the initial state of the epoch, in ms. */
+const stateMsMax = 10_000;
+const why = 'nobody here has the state that this epoch began with';
+const nobodyKnows = { verdict: { verdict: 'unknown', key: '', why }, keys: 0 } as const;
+
+export class Inquiry {
+  /** The clients whose commands this tab's replica has executed. */
+  executed: readonly ClientId[] = [];
+  readonly #platform: MemberPlatform;
+  readonly #self: MemberId;
+  readonly #gossip: Gossip;
+  readonly #run: EpochRun;
+  readonly #histories: Histories;
+
+  constructor(
+    self: MemberId,
+    gossip: Gossip,
+    run: EpochRun,
+    { platform, clock }: { readonly platform: MemberPlatform; readonly clock: Clock },
+  ) {
+    this.#platform = platform;
+    this.#self = self;
+    this.#gossip = gossip;
+    this.#run = run;
+    const { cluster } = run.setting;
+    this.#histories = new Histories({
+      self,
+      clock,
+      own: (first) => this.#own(first),
+      ask: (member, first) => gossip.say(member, { type: 'historyWanted', cluster, first }),
+      witness: (member) => (run.membership.members.includes(member) ? run.witness(member) : null),
+    });
+  }
+
+  /** Handles a question of another member, or an answer. */
+  async onMessage(from: MemberId, said: HistoryMessage): Promise<void> {
+    if (said.cluster !== this.#run.setting.cluster) return;
+    if (said.type === 'history') this.#histories.onReport(from, said);
+    else this.#gossip.say(from, await this.#own(said.first));
+  }
+
+  /** @param judged the read modes that should be linearizable */
+  async ask(
+    judged: ReadonlySet<Served>,
+    told: (progress: InquiryProgress) => void,
+  ): Promise<InquiryResult> {
+    const members = this.#gossip.members
+      .present()
+      .flatMap(({ id }) => (id === this.#self ? [] : id));
+    const gathering = (answered: number) =>
+      told({ step: 'gathering', answered, members: members.length });
+    gathering(0);
+    const { histories, ...gathered } = await this.#histories.gather(members, gathering);
+    const operations = await this.#onPageClock(jointHistory(histories, judged));
+    const initial = await this.#initial();
+    const { verdict, keys } = initial
+      ? await judge(this.#platform, { operations, initial }, (checked, keys) => {
+          told({ step: 'checking', checked, keys });
+        })
+      : nobodyKnows;
+    const errors = histories.map(({ sighting }) =>
+      sighting ? sighting.heardAt - sighting.askedAt : 0,
+    );
+    const size = { clients: histories.length, operations: operations.length, keys };
+    return { ...gathered, ...size, verdict, asked: members, errorMs: Math.max(...errors) };
+  }
+
+  /** The clock of the client's worker began later than that of the page, which the time bar shows. */
+  async #onPageClock(operations: readonly HistoryOperation[]): Promise<HistoryOperation[]> {
+    const { now } = await this.#run.history(operationsMax);
+    const laterMs = Math.round(this.#platform.clock.now() - now);
+    return operations.map((operation) => ({
+      ...operation,
+      calledAt: operation.calledAt + laterMs,
+      answeredAt: operation.answeredAt === null ? null : operation.answeredAt + laterMs,
+    }));
+  }
+
+  /** The initial state of the epoch; `null` if nobody here has it. */
+  async #initial(): Promise<ReadonlyMap<string, string> | null> {
+    const { carried } = this.#run.genesis;
+    if (!carried) return new Map();
+    const patience = new AbortController();
+    this.#platform.clock.setTimeout(() => patience.abort(), stateMsMax);
+    const state = await this.#gossip.bases.obtain(carried.state, patience.signal);
+    return state && new Map(state.store);
+  }
+
+  async #own(first: number): Promise<HistoryReport> {
+    const { setting, client } = this.#run;
+    return historyReport(setting.cluster, client, this.executed, await this.#run.history(first));
+  }
+}

@@ -1,0 +1,36 @@
+/** What members tell each other about students' files. A seat's own file never leaves its tab, except in a recording. */
+import * as v from 'valibot';
+import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { sourceCharactersMax } from '#protocols/shared/contract/sandbox.ts';
+
+export const sourceSchema = v.pipe(v.string(), v.maxLength(sourceCharactersMax));
+
+/**
+ * - `sample`: the Raft that comes with Synod
+ * - `draft`: the text of the page *Write code* in this browser
+ * - `opened`: a file that the person has opened in the room
+ * - `offered`: a facilitator's file that the person has accepted
+ */
+export const originSchema = v.picklist(['sample', 'draft', 'opened', 'offered']);
+
+/** More than the course has. */
+const stagesMax = 16;
+export const stagesSchema = v.pipe(v.array(integerSchema), v.maxLength(stagesMax), v.readonly());
+
+/** What the sender says of itself. It has no text, so that nobody can write on another's screen. Nothing checks it. */
+export const fileClaimSchema = v.strictObject({
+  type: v.literal('fileClaim'),
+  runs: originSchema,
+  /** The stages that its draft has passed, from 1; `null`: it has no draft. */
+  passed: v.nullable(stagesSchema),
+});
+export type FileClaim = v.InferOutput<typeof fileClaimSchema>;
+
+/** A facilitator offers a file to all. It runs only where a person accepts it. `null` ends the offer. */
+export const fileOfferSchema = v.strictObject({
+  type: v.literal('fileOffer'),
+  source: v.nullable(sourceSchema),
+});
+export type FileOffer = v.InferOutput<typeof fileOfferSchema>;
+
+export type FileMessage = FileClaim | FileOffer;

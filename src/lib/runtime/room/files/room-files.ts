@@ -1,0 +1,135 @@
+/** Students' files in a room: this seat's own with its prints, what the others say of theirs, and a facilitator's offer. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import { printsKeptMax } from '#runtime/tab/worker-messages.ts';
+import type { EpochRun } from '../epoch/epoch-run.ts';
+import type { FileClaim, FileMessage } from './messages.ts';
+import { SeatFile, type ChosenFile, type SeatFileOptions, type StudentDraft } from './seat-file.ts';
+import type { Platform } from '#runtime/platform/platform.ts';
+
+export interface RoomFilesOptions extends SeatFileOptions {
+  readonly platform: Pick<Platform, 'load'>;
+  readonly self: MemberId;
+  /** The running epoch; `null` in the lobby. */
+  readonly run: () => Pick<EpochRun, 'setting' | 'machine' | 'restart'> | null;
+  readonly facilitators: () => readonly MemberId[];
+  readonly tellAll: (message: FileMessage) => void;
+  readonly changed: () => void;
+}
+
+export interface OfferedFile {
+  readonly from: MemberId;
+  readonly source: string;
+}
+
+/** All that a screen shows of the files. */
+export interface FilesState {
+  /** What this seat runs, or will run. */
+  readonly file: ChosenFile;
+  readonly draft: StudentDraft | null;
+  /** The newest of this seat's file, oldest first. They never leave this tab. */
+  readonly prints: readonly string[];
+  /** The newest offer of a facilitator. */
+  readonly offer: OfferedFile | null;
+  readonly claims: ReadonlyMap<MemberId, FileClaim>;
+}
+
+export class RoomFiles {
+  readonly #options: RoomFilesOptions;
+  readonly #own: SeatFile;
+  readonly #claims = new MemberMap<FileClaim>();
+  /** By facilitator, the newest last. */
+  readonly #offers = new MemberMap<OfferedFile>();
+  #prints: readonly string[] = [];
+
+  constructor(options: RoomFilesOptions) {
+    this.#options = options;
+    this.#own = new SeatFile(options);
+  }
+
+  load(): Promise<void> {
+    return this.#own.load();
+  }
+
+  get state(): FilesState {
+    const facilitators = this.#options.facilitators();
+    return {
+      file: this.#own.in(this.#cluster),
+      draft: this.#own.draft,
+      prints: this.#prints,
+      offer: [...this.#offers.values()].findLast(({ from }) => facilitators.includes(from)) ?? null,
+      claims: this.#claims,
+    };
+  }
+
+  /** The text for a replica that starts now in `cluster`. Rejects if the sample does not load. */
+  async sourceIn(cluster: string): Promise<string> {
+    const sample = await this.#options.platform.load(() => import('#protocols/own/sample.ts'));
+    const { source } = this.#own.settle(cluster);
+    this.#claim();
+    return source ?? sample.sampleSource;
+  }
+
+  /** The draft may have changed. The replica keeps its file. */
+  readDraft(): void {
+    this.#own.readDraft();
+    this.#claim();
+  }
+
+  /** Makes `file` the file of this seat. A replica that runs another one crashes, and starts again on the same disk. */
+  choose(file: ChosenFile): void {
+    const cluster = this.#cluster;
+    this.#own.choose(file, cluster);
+    this.#prints = [];
+    this.readDraft();
+    const run = cluster === null ? null : this.#options.run();
+    run?.machine?.crash();
+    void run?.restart();
+  }
+
+  /** For a facilitator. `null` ends its offer. */
+  offer(source: string | null): void {
+    this.#say({ type: 'fileOffer', source });
+  }
+
+  addPrints(lines: readonly string[]): void {
+    this.#prints = [...this.#prints, ...lines].slice(-printsKeptMax);
+    this.#options.changed();
+  }
+
+  /** The guard has checked that only a facilitator offers. */
+  onMessage(from: MemberId, message: FileMessage): void {
+    if (message.type === 'fileClaim') this.#claims.set(from, message);
+    else if (message.source === null) this.#offers.delete(from);
+    else this.#offers.set(from, { from, source: message.source });
+    this.#options.changed();
+  }
+
+  /** What latecomers must hear. So must a tab that was away while an offer ended. */
+  known(): readonly FileMessage[] {
+    const { self, facilitators } = this.#options;
+    const claim = this.#claims.get(self);
+    if (!claim) return [];
+    const source = this.#offers.get(self)?.source ?? null;
+    return facilitators().includes(self) ? [claim, { type: 'fileOffer', source }] : [claim];
+  }
+
+  #claim(): void {
+    const { file, draft } = this.state;
+    const claim = { type: 'fileClaim', runs: file.origin, passed: draft?.passed ?? null } as const;
+    if (isSame(claim, this.#claims.get(this.#options.self))) this.#options.changed();
+    else this.#say(claim);
+  }
+
+  #say(message: FileMessage): void {
+    this.#options.tellAll(message);
+    this.onMessage(this.#options.self, message);
+  }
+
+  /** `null` unless this tab has a replica that runs a file. */
+  get #cluster(): string | null {
+    const run = this.#options.run();
+    return run?.machine && run.setting.protocol === 'own' ? run.setting.cluster : null;
+  }
+}

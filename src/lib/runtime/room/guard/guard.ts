@@ -1,0 +1,322 @@
+/**
+ * T3: the one place that checks the table, for messages over links and by relay, before they are unpacked or handled.
+ *
+ * A message without a row, one that is too large, and an answer without a question are refused. Any other message that
+ * may not pass yet waits unopened, in a queue for its sender and row:
+ *
+ * - Its sender has no right to it. The charter that gives the role may be on its way, so it waits for a while.
+ * - It is above the rate. Honest bursts are only delayed. A full queue drops its oldest message, never the newest.
+ * - The worker that it is for has not read the earlier ones.
+ */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { plainBytesOf } from '#runtime/host/packing.ts';
+import { Allowance } from '#runtime/mesh/allowance.ts';
+import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
+import type { Section } from '#runtime/mesh/transport.ts';
+import type { Clock } from '#runtime/tab/clock.ts';
+import { MemberBudgets, type BudgetsOptions } from './budgets.ts';
+import { typed, type Typed } from './sections.ts';
+import { costMsOf, table, type LinkType, type MessageType, type SenderRole } from './table.ts';
+
+/** A sender may be this far ahead of the rate before its messages wait, in ms. */
+export const burstMs = 2_000;
+/** A queue holds the messages of this many ms at the rate of its row. */
+export const queueMs = 4_000;
+/** All queues together. Above this the largest queue loses its oldest message. */
+export const waitingBytesMax = 8_388_608;
+/** The memory of a waiting message besides its bytes. */
+const overheadBytes = 256;
+/** How long a message waits for its sender's role, in ms. A slow phone takes seconds to check a roster's BLS keys. */
+export const roleWaitMs = 15_000;
+/** How long a question may be answered, in ms. */
+const answerMs = 60_000;
+/** How often queues are looked at, in ms. */
+const lookMs = 50;
+/** By relay no row is faster than this, since each message costs every tab on its way a signature check. */
+const relayedRate = { messages: 256, kB: 2_000 } as const;
+
+export interface GuardOptions extends BudgetsOptions {
+  readonly self: MemberId;
+  /** Empty for a removed member. */
+  readonly rolesOf: (member: MemberId) => readonly SenderRole[];
+  /** Whether the receiver of such a message can take another one of this sender. */
+  readonly isReady: (from: MemberId, type: MessageType) => boolean;
+}
+
+/** A message that came by relay, with a valid signature of `author`. */
+export interface Forwarded {
+  readonly author: MemberId;
+  readonly forwarder: MemberId;
+  /** `null`: for everybody. */
+  readonly to: MemberId | null;
+  readonly section: Section;
+}
+
+/** Called once the message may pass. */
+export type Pass = (message: Typed) => void;
+
+interface Arrival {
+  readonly message: Typed;
+  readonly pass: Pass;
+  /**
+   * Whether its sender chose the moment. A forwarder can hold back and replay what others signed, so an author answers
+   * for the content of a forwarded message, but not for its timing.
+   */
+  readonly isFirstHand: boolean;
+  /** `false`: this tab only forwards it. */
+  readonly isForUs: boolean;
+}
+
+interface Waiting extends Arrival {
+  readonly at: number;
+}
+
+/** The messages of one sender and row that came one way. */
+interface Lane {
+  readonly from: MemberId;
+  readonly type: MessageType;
+  readonly way: 'link' | 'relay';
+  readonly allowance: Allowance;
+  /** Oldest first. `queuedMs` and `queuedBytes` are their sums. */
+  readonly queue: Waiting[];
+  queuedMs: number;
+  queuedBytes: number;
+  /** Whether its sender ever had the role: then a message without the role is only late. */
+  hadRole: boolean;
+}
+
+interface Sender {
+  readonly lanes: Record<Lane['way'], Partial<Record<MessageType, Lane>>>;
+  /** By type of answer: how many this tab still expects, and until when. */
+  readonly asked: Partial<Record<MessageType, { count: number; readonly until: number }>>;
+}
+
+const answerTo = new Map<MessageType, MessageType>();
+for (const [type, { answers }] of Object.entries(table)) {
+  if (answers) answerTo.set(answers, type as MessageType);
+}
+
+export class Guard {
+  readonly budgets: MemberBudgets;
+  readonly #options: GuardOptions;
+  readonly #clock: Clock;
+  readonly #senders = new MemberMap<Sender>();
+  /** The lanes in which messages wait. */
+  readonly #queued = new Set<Lane>();
+  #waitingBytes = 0;
+  #isLookDue = false;
+
+  constructor(options: GuardOptions) {
+    this.#options = options;
+    this.#clock = options.clock;
+    this.budgets = new MemberBudgets(options);
+  }
+
+  /** The memory of all waiting messages. */
+  get waitingBytes(): number {
+    return this.#waitingBytes;
+  }
+
+  /** Counts a frame or a carried section. Returns whether to read it. */
+  count(from: MemberId, type: LinkType, bytes: number): boolean {
+    const { budgets } = this;
+    if (budgets.isMuted(from)) return false;
+    budgets.heard(from);
+    if (bytes > table[type].kB * 1_000) {
+      budgets.refuse(from, 'invalid');
+      return false;
+    }
+    const costMs = costMsOf(type, bytes);
+    const { allowance } = this.#laneOf(from, type, 'link');
+    if (!allowance.trySpend(costMs, this.#clock.now())) budgets.exceed(from, type, costMs);
+    return true;
+  }
+
+  /** Takes a section from the link of `from`. */
+  fromLink(from: MemberId, section: Section, pass: Pass): void {
+    const message = this.#read(from, section);
+    if (message) this.#admit(from, 'link', { message, pass, isFirstHand: true, isForUs: true });
+  }
+
+  /** Takes the section inside a relayed message, for this tab or to be forwarded. */
+  fromRelay({ author, forwarder, to, section }: Forwarded, pass: Pass): void {
+    const message = this.#read(author, section);
+    if (!message) return;
+    if (!isRelayable(message.type, to)) return this.budgets.refuse(author, 'invalid');
+    const isForUs = to === null || to === this.#options.self;
+    this.#admit(author, 'relay', { message, pass, isFirstHand: forwarder === author, isForUs });
+  }
+
+  /**
+   * Notes what this tab sends. A question allows its answer. An answer delays the asker's next question by its own
+   * cost, since a question of a hundred bytes may bring a whole state.
+   */
+  sent(to: MemberId, section: Section): void {
+    const message = section.kind === 'room' ? typed(section) : null;
+    if (!message) return;
+    const now = this.#clock.now();
+    const answer = answerTo.get(message.type);
+    if (answer) {
+      const { asked } = this.#senderOf(to);
+      const before = asked[answer];
+      const open = before && before.until > now ? before.count : 0;
+      asked[answer] = { count: open + (table[answer].answersMax ?? 1), until: now + answerMs };
+    }
+    const question = table[message.type].answers;
+    if (!question) return;
+    const costMs = plainBytesOf(message.body) / table[message.type].rate[1];
+    for (const way of ['link', 'relay'] as const) {
+      this.#laneOf(to, question, way).allowance.spend(costMs, now);
+    }
+  }
+
+  /** Lets the waiting messages pass that may now. Senders take turns. */
+  look(): void {
+    for (let hasMoved = true; hasMoved;) {
+      hasMoved = false;
+      for (const lane of [...this.#queued]) if (this.#advance(lane)) hasMoved = true;
+    }
+  }
+
+  /** The section's row, unless its sender is not heard or the section is refused. */
+  #read(from: MemberId, section: Section): Typed | null {
+    if (this.budgets.isMuted(from) || this.#options.rolesOf(from).length === 0) return null;
+    const message = typed(section);
+    if (message && fitsRow(message)) return message;
+    this.budgets.refuse(from, 'invalid');
+    return null;
+  }
+
+  #admit(from: MemberId, way: Lane['way'], arrival: Arrival): void {
+    const { message, isForUs, isFirstHand, pass } = arrival;
+    if (isForUs && table[message.type].answers && !this.#spendQuestion(from, message.type)) {
+      if (isFirstHand) this.budgets.refuse(from, 'unasked');
+      return;
+    }
+    const lane = this.#laneOf(from, message.type, way);
+    if (lane.queue.length === 0 && this.#hasRole(lane) && this.#takeTurn(lane, arrival)) {
+      return pass(message);
+    }
+    this.#enqueue(lane, arrival);
+  }
+
+  #spendQuestion(from: MemberId, answer: MessageType): boolean {
+    const asked = this.#senderOf(from).asked[answer];
+    if (!asked || asked.count === 0 || asked.until <= this.#clock.now()) return false;
+    asked.count--;
+    return true;
+  }
+
+  #hasRole(lane: Lane): boolean {
+    const { from } = table[lane.type];
+    const hasRole = this.#options.rolesOf(lane.from).some((role) => from.includes(role));
+    lane.hadRole ||= hasRole;
+    return hasRole;
+  }
+
+  #takeTurn(lane: Lane, { message, isForUs }: Arrival): boolean {
+    if (isForUs && !this.#options.isReady(lane.from, lane.type)) return false;
+    return lane.allowance.trySpend(laneCostMs(lane, message), this.#clock.now());
+  }
+
+  #enqueue(lane: Lane, arrival: Arrival): void {
+    // A copy: the bytes are part of a frame, which would stay in memory.
+    const message = { ...arrival.message, body: arrival.message.body.slice() };
+    while (lane.queue.length > 0 && lane.queuedMs >= queueMs) this.#drop(lane);
+    lane.queue.push({ ...arrival, message, at: this.#clock.now() });
+    this.#weigh(lane, message, 1);
+    this.#queued.add(lane);
+    while (this.#waitingBytes > waitingBytesMax) {
+      this.#drop([...this.#queued].reduce((a, b) => (a.queuedBytes >= b.queuedBytes ? a : b)));
+    }
+    this.#lookLater();
+  }
+
+  #drop(lane: Lane): void {
+    const { message, isFirstHand } = this.#dequeue(lane);
+    const { from, type } = lane;
+    if (isFirstHand) this.budgets.exceed(from, type, costMsOf(type, bytesOf(message)));
+  }
+
+  /** Passes or discards the oldest message of `lane`. Returns whether it did. */
+  #advance(lane: Lane): boolean {
+    const [oldest] = lane.queue;
+    if (!oldest) return false;
+    if (this.budgets.isMuted(lane.from)) this.#dequeue(lane);
+    else if (this.#hasRole(lane)) {
+      if (!this.#takeTurn(lane, oldest)) return false;
+      this.#dequeue(lane).pass(oldest.message);
+    } else {
+      if (this.#clock.now() - oldest.at < roleWaitMs) return false;
+      this.#dequeue(lane);
+      if (oldest.isFirstHand && !lane.hadRole) this.budgets.refuse(lane.from, 'role');
+    }
+    return true;
+  }
+
+  #dequeue(lane: Lane): Waiting {
+    const oldest = lane.queue.shift() as Waiting;
+    this.#weigh(lane, oldest.message, -1);
+    if (lane.queue.length === 0) this.#queued.delete(lane);
+    return oldest;
+  }
+
+  #weigh(lane: Lane, message: Typed, sign: 1 | -1): void {
+    const bytes = sign * (message.body.byteLength + overheadBytes);
+    lane.queuedMs += sign * laneCostMs(lane, message);
+    lane.queuedBytes += bytes;
+    this.#waitingBytes += bytes;
+  }
+
+  #lookLater(): void {
+    if (this.#isLookDue || this.#queued.size === 0) return;
+    this.#isLookDue = true;
+    this.#clock.setTimeout(() => {
+      this.#isLookDue = false;
+      this.look();
+      this.#lookLater();
+    }, lookMs);
+  }
+
+  #laneOf(from: MemberId, type: MessageType, way: Lane['way']): Lane {
+    return (this.#senderOf(from).lanes[way][type] ??= {
+      from,
+      type,
+      way,
+      allowance: new Allowance(burstMs),
+      queue: [],
+      queuedMs: 0,
+      queuedBytes: 0,
+      hadRole: false,
+    });
+  }
+
+  #senderOf(member: MemberId): Sender {
+    return this.#senders.ensure(member, () => ({ lanes: { link: {}, relay: {} }, asked: {} }));
+  }
+}
+
+/** Whether the table lets such a message travel by relay to `to`; `null`: to everybody. */
+export function isRelayable(type: MessageType, to: MemberId | null): boolean {
+  const { travels } = table[type];
+  return travels === 'to all' || travels === 'newest' || (travels === 'to one' && to !== null);
+}
+
+export const fitsRow = (message: Typed): boolean =>
+  bytesOf(message) <= table[message.type].kB * 1_000;
+
+/** The larger of its sizes before and after unpacking. The first byte of the relay's messages is no mark of packing. */
+function bytesOf({ type, body }: Typed): number {
+  const mayBePacked = type !== 'relayed' && type !== 'relayedTrace';
+  return mayBePacked ? Math.max(body.byteLength, plainBytesOf(body)) : body.byteLength;
+}
+
+const laneCostMs = ({ type, way }: Lane, message: Typed): number =>
+  way === 'link' ? costMsOf(type, bytesOf(message)) : relayCostMsOf(message);
+
+/** The ms that `message` takes at the rate of its row by relay. */
+export function relayCostMsOf(message: Typed): number {
+  const bytes = bytesOf(message);
+  const costMs = costMsOf(message.type, bytes);
+  return Math.max(costMs, 1_000 / relayedRate.messages, bytes / relayedRate.kB);
+}

@@ -1,0 +1,56 @@
+/**
+ * Invitations to a new room, for the people of a room whose facilitators are all gone. Anybody may send one. It gives
+ * its sender no right in this room, and moves nobody: each person decides on their own screen.
+ *
+ * An invitation has no text, and screens do not show its code. Each member is heard once per absence.
+ */
+import * as v from 'valibot';
+import { replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { codeSchema, signalingLimits } from '#signaling/rules/messages.ts';
+import type { Attendance } from './charter/attendance.ts';
+
+/** A screen shows the earliest ones, so that a guest with many keys can neither fill it nor move a button. */
+export const invitationsShownMax = 3;
+
+export const invitationSchema = v.strictObject({
+  type: v.literal('invitation'),
+  code: codeSchema,
+  /** The id of the new room's founder. The sender has a new key there. */
+  founder: replicaIdSchema,
+});
+export type Invitation = v.InferOutput<typeof invitationSchema>;
+
+type Absence = Pick<Attendance, 'goneMs' | 'isAbandoned'>;
+
+export class Invitations {
+  readonly #absence: Absence;
+  /** By sender, in the order of arrival; `null`: this tab's user has declined it. */
+  readonly #heard = new Map<MemberId, Invitation | null>();
+
+  constructor(absence: Absence) {
+    this.#absence = absence;
+  }
+
+  /** The invitations to show; none unless the room is abandoned. */
+  get shown(): readonly (Invitation & { readonly from: MemberId })[] {
+    if (!this.#absence.isAbandoned) return [];
+    const open = [...this.#heard].flatMap(([from, said]) => (said ? [{ ...said, from }] : []));
+    return open.slice(0, invitationsShownMax);
+  }
+
+  /** The sender may have missed the facilitators a little earlier than this tab, so a short absence is enough. */
+  onInvitation(from: MemberId, invitation: Invitation): void {
+    if (this.#absence.goneMs === null || this.#heard.has(from)) return;
+    if (this.#heard.size < signalingLimits.membersPerRoomMax) this.#heard.set(from, invitation);
+  }
+
+  decline(from: MemberId): void {
+    if (this.#heard.has(from)) this.#heard.set(from, null);
+  }
+
+  /** To be called after each look at the attendance: a facilitator who is back ends all invitations. */
+  look(): void {
+    if (this.#absence.goneMs === null) this.#heard.clear();
+  }
+}

@@ -1,0 +1,151 @@
+/**
+ * How tabs learn of membership changes (T4). Traces of other tabs never change the seats. A tab believes its own
+ * replica, a majority of the voters that it knows so far, and a facilitator. The last is for latecomers: after several
+ * changes, the voters of the genesis may all have left.
+ */
+import * as v from 'valibot';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { majority } from '#protocols/shared/contract/quorum.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import { protocolNamed } from '#protocols/registry.ts';
+import { clusterSchema } from '#runtime/host/wire.ts';
+import type { EpochSetting } from '#runtime/tab/worker-messages.ts';
+import { compareLogs, keyOf, placedSchema, type Membership, type Placed } from './membership.ts';
+import type { Notes } from '#runtime/platform/platform.ts';
+
+/** The configuration that the sender's tab believes. Facilitators and present or former seats send it. */
+export const seatsSchema = v.strictObject({
+  type: v.literal('seats'),
+  cluster: clusterSchema,
+  placed: placedSchema,
+});
+export type SeatsClaim = v.InferOutput<typeof seatsSchema>;
+
+const noteSchema = v.pipe(v.string(), v.parseJson(), seatsSchema);
+
+/** Members whose claims are kept: a guest with many keys must not fill the memory. */
+const claimsMax = 256;
+
+export interface MembershipExchangeOptions {
+  /** They keep the seats through a reload. */
+  readonly notes: Notes;
+  readonly self: MemberId;
+  readonly isFacilitator: (member: MemberId) => boolean;
+  readonly tellAll: (claim: SeatsClaim) => void;
+  /** The seats have changed. */
+  readonly changed: () => void;
+}
+
+interface Epoch {
+  readonly setting: Pick<EpochSetting, 'cluster' | 'protocol'>;
+  readonly membership: Membership;
+}
+
+export class MembershipExchange {
+  readonly #options: MembershipExchangeOptions;
+  /** The newest claim of each member. It may arrive before the charter of its epoch. */
+  readonly #claims = new Map<MemberId, SeatsClaim>();
+  /** `null` unless the protocol can change its members. */
+  #epoch: Epoch | null = null;
+  /** The configuration that this tab has kept and told, by {@link keyOf}. */
+  #settled = '';
+  #hasChanged = false;
+  #hasSat = false;
+
+  constructor(options: MembershipExchangeOptions) {
+    this.#options = options;
+  }
+
+  /** Starts an epoch, from what this browser knew of it before a reload. */
+  begin(epoch: Epoch): void {
+    const { setting, membership } = epoch;
+    const mayChange = protocolNamed(setting.protocol).operations.includes('changeMembership');
+    this.#epoch = mayChange ? epoch : null;
+    if (!mayChange) return;
+    this.#settled = keyOf(membership.placed);
+    this.#hasChanged = false;
+    this.#hasSat = membership.members.includes(this.#options.self);
+    const kept = v.safeParse(noteSchema, this.#options.notes.get(this.#note));
+    if (kept.success && kept.output.cluster === setting.cluster) {
+      membership.adopt(kept.output.placed);
+    }
+    this.#settle();
+  }
+
+  /** Handles a summary of this tab's own replica. */
+  learn(summary: ReplicaSummary): void {
+    this.#epoch?.membership.learn(summary);
+    this.#settle();
+  }
+
+  /** Handles what `from` believes. */
+  onClaim(from: MemberId, claim: SeatsClaim): void {
+    const isKept = this.#claims.has(from) || this.#claims.size < claimsMax || this.#counts(from);
+    if (isKept) this.#claims.set(from, claim);
+    this.#settle();
+  }
+
+  /** What latecomers must hear. */
+  known(): readonly SeatsClaim[] {
+    const { self, isFacilitator } = this.#options;
+    const speaks = this.#hasSat || isFacilitator(self);
+    return this.#epoch && this.#hasChanged && speaks ? [claimOf(this.#epoch)] : [];
+  }
+
+  #counts(member: MemberId): boolean {
+    const isSeat = this.#epoch?.membership.members.includes(member) ?? false;
+    return isSeat || this.#options.isFacilitator(member);
+  }
+
+  #settle(): void {
+    const epoch = this.#epoch;
+    if (!epoch) return;
+    const { membership } = epoch;
+    for (let next = this.#newer(epoch); next; next = this.#newer(epoch)) membership.adopt(next);
+    if (keyOf(membership.placed) === this.#settled) return;
+    const { self, tellAll, changed } = this.#options;
+    this.#settled = keyOf(membership.placed);
+    this.#hasChanged = true;
+    this.#hasSat ||= membership.members.includes(self);
+    this.#options.notes.set(this.#note, JSON.stringify(claimOf(epoch)));
+    for (const claim of this.known()) tellAll(claim);
+    changed();
+  }
+
+  /** A confirmed configuration from a newer log than the known one. */
+  #newer({ setting, membership }: Epoch): Placed | undefined {
+    const claimsOf = (members: readonly MemberId[]): readonly Placed[] =>
+      members.flatMap((member) => {
+        const claim = this.#claims.get(member);
+        return claim?.cluster === setting.cluster ? claim.placed : [];
+      });
+    const ofFacilitators = claimsOf([...this.#claims.keys()].filter(this.#options.isFacilitator));
+    const ofMajorities = [membership.voters, membership.votersOld].flatMap((voters) =>
+      confirmed(claimsOf(voters), majority(voters.length)),
+    );
+    return [...ofFacilitators, ...ofMajorities].find(
+      (placed) => compareLogs(placed, membership.placed) > 0,
+    );
+  }
+
+  get #note(): string {
+    return `synod-seats/${this.#options.self}`;
+  }
+}
+
+const claimOf = ({ setting, membership }: Epoch): SeatsClaim => ({
+  type: 'seats',
+  cluster: setting.cluster,
+  placed: membership.placed,
+});
+
+/** The configurations that `needed` claims name, each with a log that they have all reached: a liar cannot raise it. */
+function confirmed(claims: readonly Placed[], needed: number): readonly Placed[] {
+  const counts = new Map<string, number>();
+  const newestFirst = claims.toSorted((one, other) => compareLogs(other, one));
+  return newestFirst.filter((placed) => {
+    const count = (counts.get(keyOf(placed)) ?? 0) + 1;
+    counts.set(keyOf(placed), count);
+    return count === needed;
+  });
+}

@@ -1,0 +1,84 @@
+/** The configuration of the running cluster, as far as this tab knows: the epoch's roster, until a newer log changes it. */
+import * as v from 'valibot';
+import { integerSchema } from '#protocols/shared/contract/client.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { configurationSchema, type ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+
+/** A configuration, and the term and index of the last entry of a log in which it is in force. */
+export interface Placed {
+  readonly configuration: ReplicaSummary['configuration'];
+  readonly term: number;
+  readonly index: number;
+}
+
+export const placedSchema: v.GenericSchema<unknown, Placed> = v.strictObject({
+  configuration: configurationSchema,
+  term: integerSchema,
+  index: integerSchema,
+});
+
+/** Positive if the log of `one` is more up to date than that of `other` (Raft §5.4.1). */
+export const compareLogs = (one: Placed, other: Placed): number =>
+  one.term - other.term || one.index - other.index;
+
+/** Equal for equal configurations. */
+export const keyOf = ({ configuration: { voters, votersOld, learners } }: Placed): string =>
+  [voters, votersOld, learners].join('|');
+
+export class Membership {
+  readonly #roster: readonly ReplicaId[];
+  #placed: Placed;
+
+  constructor(roster: readonly ReplicaId[]) {
+    this.#roster = roster;
+    const configuration = { voters: roster, votersOld: [], learners: [] };
+    this.#placed = { configuration, term: 0, index: 0 };
+  }
+
+  /** Follows a replica that this tab runs or simulates. Never pass it the trace of another tab (T4). */
+  learn({ term, lastIndex: index, log, configuration }: ReplicaSummary): void {
+    // Right after a snapshot, a summary shows no entry.
+    const lastTerm = log.at(-1)?.term ?? (index === 0 ? 0 : term);
+    this.adopt({ configuration, term: lastTerm, index });
+  }
+
+  /** Takes a confirmed configuration, unless the known one comes from a newer log. */
+  adopt(placed: Placed): void {
+    if (compareLogs(placed, this.#placed) >= 0) this.#placed = placed;
+  }
+
+  get placed(): Placed {
+    return this.#placed;
+  }
+
+  /** The voters; during joint consensus, the new voters. */
+  get voters(): readonly ReplicaId[] {
+    return this.#placed.configuration.voters;
+  }
+
+  /** The old voters during joint consensus: their majority is needed too. */
+  get votersOld(): readonly ReplicaId[] {
+    return this.#placed.configuration.votersOld;
+  }
+
+  get learners(): readonly ReplicaId[] {
+    return this.#placed.configuration.learners;
+  }
+
+  /** `leaving`: it is in neither list, but counts until a change is done. */
+  standingOf(id: ReplicaId): 'voter' | 'learner' | 'leaving' {
+    if (this.learners.includes(id)) return 'learner';
+    return this.voters.includes(id) ? 'voter' : 'leaving';
+  }
+
+  /** All members of the cluster, voters first. */
+  get members(): readonly ReplicaId[] {
+    return [...new Set([...this.voters, ...this.votersOld, ...this.learners])];
+  }
+
+  /** All members, as screens order them: first those of the roster, in its order, then newcomers. */
+  get inRosterOrder(): readonly ReplicaId[] {
+    const { members } = this;
+    return [...new Set([...this.#roster, ...members])].filter((id) => members.includes(id));
+  }
+}

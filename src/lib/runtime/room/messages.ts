@@ -1,0 +1,249 @@
+/** Messages between the pages of a room over their links, besides consensus. Each has a row in guard/table.ts. */
+import * as v from 'valibot';
+import { behaviourSchema } from '#protocols/shared/checking/behaviour.ts';
+import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
+import { serviceSnapshotSchema } from '#protocols/shared/contract/service.ts';
+import { signalingLimits } from '#signaling/rules/messages.ts';
+import { settingsSchema } from '#runtime/controls/actions.ts';
+import { linkFaultSchema } from '#runtime/controls/link-fault.ts';
+import { unstoredSchema } from '#runtime/host/disk-cache.ts';
+import { clusterSchema } from '#runtime/host/wire.ts';
+import { lessonMessageSchemas, type LessonMessage } from '#features/workshop/lessons/messages.ts';
+import { bankingMessageSchemas, type BankingMessage } from '#features/banks/device/messages.ts';
+import { printingMessageSchemas, type PrintingMessage } from '#features/printer/device/messages.ts';
+import { overspentSchema } from './guard/overspenders.ts';
+import { botsMax, signedCharterSchema } from './charter/charter.ts';
+import { deviceSchema } from './entry/device.ts';
+import { shareKeySchema } from './accountability/share-keys.ts';
+import { slotsPerAnswerMax } from './accountability/divergence.ts';
+import { diskLostSchema } from './seats/lost-disk.ts';
+import { seatsSchema } from './membership-exchange.ts';
+import { fileClaimSchema, fileOfferSchema } from './files/messages.ts';
+import { invitationSchema } from './invitations.ts';
+import { pairAnswerSchema, pairRequestSchema } from './charter/pairing.ts';
+import { historySchema, historyWantedSchema } from './epoch/histories.ts';
+import { recordingSchema, recordingWantedSchema } from './recording/recordings.ts';
+
+/**
+ * The facilitator shows everybody a moment of the past. This is no part of the charter: it orders nothing of the
+ * replicas, and latecomers have no past to look at.
+ */
+export const lookBackSchema = v.strictObject({
+  type: v.literal('lookBack'),
+  /** Names one time that a facilitator shows the past. Tours have no order. A screen can leave one for good. */
+  tour: integerSchema,
+  /** How long ago the moment was: clocks of devices differ. `null`: the tour is over. */
+  agoMs: v.nullable(integerSchema),
+  /** How fast it is played; 0: it stands still. */
+  percent: v.pipe(integerSchema, v.maxValue(1_000)),
+});
+
+export type LookBackOrder = v.InferOutput<typeof lookBackSchema>;
+
+const membersMax = signalingLimits.membersPerRoomMax + botsMax;
+
+/** The link faults that a person has set in their tab. */
+const faultsSchema = v.pipe(v.array(linkFaultSchema), v.maxLength(membersMax), v.readonly());
+
+/** Ways in which one replica may lie at once. */
+export const behavioursMax = 8;
+
+const behavioursSchema = v.pipe(
+  v.array(v.omit(behaviourSchema, ['source'])),
+  v.maxLength(behavioursMax),
+);
+
+/** A person's declaration that their own replica no longer follows the protocol. It is no evidence. */
+export interface Declaration {
+  /** How it lies; empty: it does not. */
+  readonly behaviours: v.InferOutput<typeof behavioursSchema>;
+  /** Its disk was deleted. The seat stays empty: with the old key and no memory, the replica could vote twice. */
+  readonly lostDisk: boolean;
+  /** A crash has lost writes that its lying disk had acknowledged. It keeps its key, and may contradict itself (DK3). */
+  readonly lostWrites: boolean;
+}
+
+export const nothingDeclared: Declaration = { behaviours: [], lostDisk: false, lostWrites: false };
+
+const sideSchema = v.strictObject({ replica: replicaIdSchema, votes: v.unknown() });
+
+export const roomMessageSchema = v.variant('type', [
+  /** The newest charter the sender knows. */
+  v.strictObject({ type: v.literal('charter'), signed: signedCharterSchema }),
+  /** The sender's description of itself, sent at every new link and at every change. */
+  v.strictObject({
+    type: v.literal('member'),
+    wantsSeat: v.boolean(),
+    linkedWith: v.pipe(v.array(replicaIdSchema), v.maxLength(membersMax)),
+  }),
+  /** Asks for the receiver's BLS key, for a new roster. */
+  v.strictObject({ type: v.literal('shareKeyWanted') }),
+  v.strictObject({ type: v.literal('shareKey'), shareKey: shareKeySchema }),
+  /** The sender's replica executed the `stop` of this epoch. */
+  v.strictObject({
+    type: v.literal('ended'),
+    cluster: clusterSchema,
+    index: integerSchema,
+    state: digestSchema,
+  }),
+  /** Faults of the sender's own links. Even members that are cut off get this: faults are declared, not detected. */
+  v.strictObject({ type: v.literal('faults'), cluster: clusterSchema, faults: faultsSchema }),
+  v.strictObject({
+    type: v.literal('declared'),
+    cluster: clusterSchema,
+    behaviours: behavioursSchema,
+    /** It cannot be taken back within the epoch. */
+    lostWrites: v.exactOptional(v.boolean()),
+  }),
+  diskLostSchema,
+  overspentSchema,
+  seatsSchema,
+  /** The sender's person took a step by hand. Even members that are cut off get this, and stay frozen. */
+  v.strictObject({ type: v.literal('stepped') }),
+  /** Evidence against a replica. The protocol defines its form and checks it. */
+  v.strictObject({ type: v.literal('evidence'), cluster: clusterSchema, evidence: v.unknown() }),
+  /** Asks for the votes by which the receiver's replica decided a slot. */
+  v.strictObject({
+    type: v.literal('certificateWanted'),
+    cluster: clusterSchema,
+    slot: integerSchema,
+  }),
+  /** The votes by which the sender's replica considers `slot` decided. The protocol defines their form. */
+  v.strictObject({
+    type: v.literal('certificate'),
+    cluster: clusterSchema,
+    slot: integerSchema,
+    votes: v.unknown(),
+  }),
+  /** Asks what the receiver's replica executed from this slot on. */
+  v.strictObject({ type: v.literal('slotsWanted'), cluster: clusterSchema, first: integerSchema }),
+  v.strictObject({
+    type: v.literal('slots'),
+    cluster: clusterSchema,
+    slots: v.pipe(
+      v.array(
+        v.strictObject({
+          n: integerSchema,
+          digest: v.nullable(digestSchema),
+          history: digestSchema,
+        }),
+      ),
+      v.maxLength(slotsPerAnswerMax),
+    ),
+  }),
+  /**
+   * Two ledgers contradict each other. `grounds`: further statements for forensics. The protocol defines their form.
+   */
+  v.strictObject({
+    type: v.literal('fork'),
+    cluster: clusterSchema,
+    sides: v.strictTuple([sideSchema, sideSchema]),
+    grounds: v.unknown(),
+  }),
+  /** Asks for the state an epoch starts from. */
+  v.strictObject({ type: v.literal('stateWanted'), state: digestSchema }),
+  /** The state itself. The receiver checks it against the digest. */
+  v.strictObject({
+    type: v.literal('state'),
+    state: digestSchema,
+    snapshot: serviceSnapshotSchema,
+  }),
+  historyWantedSchema,
+  historySchema,
+  recordingWantedSchema,
+  recordingSchema,
+  deviceSchema,
+  lookBackSchema,
+  pairRequestSchema,
+  pairAnswerSchema,
+  invitationSchema,
+  fileClaimSchema,
+  fileOfferSchema,
+  ...lessonMessageSchemas,
+  ...printingMessageSchemas,
+  ...bankingMessageSchemas,
+]);
+export type RoomMessage =
+  | v.InferOutput<typeof roomMessageSchema>
+  | LessonMessage
+  | PrintingMessage
+  | BankingMessage;
+export type HistoryMessage = Extract<RoomMessage, { type: 'historyWanted' | 'history' }>;
+/** Messages about replicas that do not follow the protocol. */
+export type ForensicsMessage = Extract<
+  RoomMessage,
+  {
+    type:
+      | 'declared'
+      | 'diskLost'
+      | 'evidence'
+      | 'certificateWanted'
+      | 'certificate'
+      | 'slotsWanted'
+      | 'slots'
+      | 'fork';
+  }
+>;
+
+/** How smoothly a tab runs, as it measures itself and as its browser reports. */
+const paceSchema = v.strictObject({
+  /** How late messages reach its page, and how late the page's own timers fire, in ms. */
+  lagMs: integerSchema,
+  pageLagMs: integerSchema,
+  presence: v.picklist(['visible', 'hidden', 'frozen', 'away']),
+  /** How often it was frozen for seconds since the page was loaded, and for how many ms the last time. */
+  sleeps: integerSchema,
+  sleptMs: integerSchema,
+});
+export type TabPace = v.InferOutput<typeof paceSchema>;
+
+/** A page's report about its replica's machine. It is sent with the trace, and the same faults cut it. */
+export const machineReportSchema = v.strictObject({
+  type: v.literal('machine'),
+  cluster: clusterSchema,
+  condition: v.picklist(['running', 'crashed', 'paused', 'starting', 'halted']),
+  incarnation: integerSchema,
+  ...settingsSchema.entries,
+  faults: faultsSchema,
+  /** `null` where several replicas share one page. */
+  pace: v.nullable(paceSchema),
+  /** Messages that wait for its replica; only in a frozen room. */
+  waiting: v.optional(integerSchema),
+  /** Only while its lying disk keeps writes, and after the crash that lost them. */
+  unstored: v.exactOptional(unstoredSchema),
+});
+export type MachineReport = v.InferOutput<typeof machineReportSchema>;
+
+/** Entries of a store that an observer is shown. */
+export const storeReportEntriesMax = 48;
+/** Parts of values in one report: enough for one value that was written character by character. */
+export const storeReportPartsMax = 256;
+
+/** The store of a voter's replica, for members without a copy. It is sent with the trace. */
+export const storeReportSchema = v.strictObject({
+  type: v.literal('store'),
+  cluster: clusterSchema,
+  entries: v.pipe(
+    v.array(
+      v.strictTuple([v.pipe(v.string(), v.maxLength(256)), v.pipe(v.string(), v.maxLength(256))]),
+    ),
+    v.maxLength(storeReportEntriesMax),
+  ),
+  writers: v.pipe(v.array(v.nullable(replicaIdSchema)), v.maxLength(storeReportEntriesMax)),
+  parts: v.exactOptional(
+    v.pipe(
+      v.array(
+        v.pipe(
+          v.array(v.strictTuple([integerSchema, v.nullable(replicaIdSchema)])),
+          v.maxLength(storeReportPartsMax),
+        ),
+      ),
+      v.maxLength(storeReportEntriesMax),
+      // A value whose parts did not fit still has one part.
+      v.check((all) => all.flat().length <= storeReportPartsMax + storeReportEntriesMax),
+    ),
+  ),
+  total: integerSchema,
+});
+export type StoreReport = v.InferOutput<typeof storeReportSchema>;

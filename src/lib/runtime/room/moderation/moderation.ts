@@ -1,0 +1,167 @@
+/** What the screens of one member may show of other people: their names, and the keys and values that they wrote. */
+import * as v from 'valibot';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { botNameSchema, type Charter } from '../charter/charter.ts';
+import type { Members } from '../members.ts';
+import { type NameRecord, nameTable, unknownName } from './name-table.ts';
+import { noModeration, type ModerationOrders } from './orders.ts';
+import { returnersAmong, type Returner } from './second-device.ts';
+import { ValueParts } from './value-parts.ts';
+import { Writers } from './writers.ts';
+
+/** What moderation reads of a session. */
+export interface Moderated {
+  readonly charter: Charter | null;
+  readonly door: { readonly removed: readonly MemberId[] };
+  readonly gossip: { readonly members: Members };
+}
+
+/** The orders of all facilitators above this member. It stays the same object until one of them changes. */
+export interface ModerationRules extends ModerationOrders {
+  readonly removed: ReadonlySet<MemberId>;
+}
+
+export class Moderation {
+  readonly writers = new Writers();
+  readonly valueParts = new ValueParts();
+  /** The guests of the hall, whom only a facilitator's tab knows. */
+  hall: { readonly named: readonly (NameRecord & { readonly isPresent: boolean })[] } = {
+    named: [],
+  };
+  /** Its own room last. */
+  #rooms: readonly Moderated[];
+  /** Every bot that a charter named: the past still shows those that are gone. */
+  readonly #bots = new Map<MemberId, NameRecord>();
+  /** What `#rules` and `#names` were made from. */
+  #sources: readonly unknown[] = [];
+  #hallGuests = this.hall.named;
+  #rulesText = '';
+  #rules: ModerationRules = { ...noModeration, removed: new Set() };
+  #names: ReadonlyMap<MemberId, string> = new Map();
+  /** `null` until somebody asks: with a hall, finding them takes some ms. */
+  #returners: readonly Returner[] | null = null;
+
+  constructor(room: Moderated) {
+    this.#rooms = [room];
+  }
+
+  /**
+   * Also follows the rooms of `other`, and their orders come first. A group follows the big room, and a bot follows
+   * the person in whose tab it runs.
+   */
+  follow(other: Moderation): void {
+    this.#rooms = [...other.#rooms, ...this.#rooms];
+  }
+
+  get rules(): ModerationRules {
+    this.#update();
+    return this.#rules;
+  }
+
+  /** The name of each known member on all screens. It stays the same object until somebody comes, goes or is renamed. */
+  get names(): ReadonlyMap<MemberId, string> {
+    this.#update();
+    return this.#names;
+  }
+
+  /** The name of `id` now. Do not keep it: the facilitator may take it back. */
+  nameOf(id: MemberId): string {
+    return this.names.get(id) ?? unknownName;
+  }
+
+  /** Who seems to have come back on another device, and has not got name and score yet. Never a facilitator's name. */
+  returners(facilitators: readonly MemberId[]): readonly Returner[] {
+    const { given, removed } = this.rules;
+    if (!this.#returners) {
+      const replaced = new Set(given.map(({ was }) => was));
+      const givenTo = new Map(given.map(({ id, name }) => [id, name]));
+      const people = this.#typed(this.#rooms.flatMap(({ charter }) => charter ?? []))
+        .filter(({ id, name }) => name !== '' && !this.#bots.has(id))
+        .filter(({ id }) => !removed.has(id) && !replaced.has(id))
+        .map((person) => ({ ...person, name: givenTo.get(person.id) ?? person.name }));
+      this.#returners = returnersAmong(people);
+    }
+    return this.#returners.filter(({ was }) => !facilitators.includes(was));
+  }
+
+  /** Somebody who is not removed and wrote both the key and the value of an entry; `null` if nobody is known. */
+  writerOf([key, value]: readonly [string, string]): MemberId | null {
+    const { removed } = this.rules;
+    const ofKey = this.writers.of(key, removed);
+    return this.writers.of(value, removed).find((id) => ofKey.includes(id)) ?? null;
+  }
+
+  #update(): void {
+    const sources = this.#rooms.flatMap(({ charter, door, gossip }) => [
+      charter,
+      door,
+      gossip.members.version,
+    ]);
+    if (
+      this.hall.named === this.#hallGuests &&
+      sources.every((source, i) => source === this.#sources[i])
+    )
+      return;
+    this.#sources = sources;
+    this.#returners = null;
+    this.#hallGuests = this.hall.named;
+    const charters = this.#rooms.flatMap(({ charter }) => charter ?? []);
+    // A bot that was removed keeps its seat, and its name in the roster, until the next epoch.
+    const seats = charters.flatMap(({ genesis }) => genesis?.genesis.roster ?? []);
+    const seatedBots = seats.filter(
+      ({ id, name }) => v.is(botNameSchema, name) && !this.#isPerson(id),
+    );
+    for (const bot of [...seatedBots, ...charters.flatMap(({ bots }) => bots)])
+      this.#bots.set(bot.id, bot);
+    this.#applyOrders(charters);
+    this.#names = nameTable({
+      ...this.#rules,
+      bots: [...this.#bots.values()],
+      typed: this.#typed(charters),
+    });
+  }
+
+  /** Only people have names from the server. */
+  #isPerson(id: MemberId): boolean {
+    return this.#rooms.some(({ gossip }) => {
+      const name = gossip.members.get(id)?.name ?? '';
+      return name !== '' && !v.is(botNameSchema, name);
+    });
+  }
+
+  #applyOrders(charters: readonly Charter[]): void {
+    const all = charters.map(({ moderation }) => moderation);
+    const removed = this.#rooms.flatMap(({ door }) => door.removed);
+    const text = JSON.stringify([all, removed]);
+    if (text === this.#rulesText) return;
+    this.#rulesText = text;
+    const drawing = all.find(({ drawn }) => drawn !== null);
+    // While the big room draws names, the guest who runs a group cannot give any.
+    const naming = drawing ? all.slice(0, all.indexOf(drawing) + 1) : all;
+    this.#rules = {
+      given: naming.flatMap(({ given }) => given),
+      drawn: drawing?.drawn ?? null,
+      hidden: all.flatMap(({ hidden }) => hidden),
+      blank: all.some(({ blank }) => blank),
+      removed: new Set(removed),
+    };
+  }
+
+  /** Seats first, so that nobody takes the name of a seat. The roster also names seats that left before this tab came. */
+  #typed(charters: readonly Charter[]): readonly (NameRecord & { readonly present: boolean })[] {
+    // The people of a group have no link with those who come later, or with the other groups.
+    const roster = charters.flatMap(({ genesis, split }) => [
+      ...(split?.groups.flatMap(({ members }) => members) ?? []),
+      ...(genesis?.genesis.roster ?? []),
+    ]);
+    const heard = [
+      ...this.#rooms.flatMap(({ gossip }) => gossip.members.all()),
+      ...this.#hallGuests.map(({ id, name, isPresent }) => ({ id, name, present: isPresent })),
+    ];
+    const ids = new Set([...roster, ...heard].map(({ id }) => id));
+    const names = new Map(roster.map(({ id, name }) => [id, name]));
+    for (const { id, name } of heard.toReversed()) if (name !== '') names.set(id, name);
+    const here = new Set(heard.flatMap(({ id, present }) => (present ? id : [])));
+    return [...ids].map((id) => ({ id, name: names.get(id) ?? '', present: here.has(id) }));
+  }
+}

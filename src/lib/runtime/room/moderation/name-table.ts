@@ -1,0 +1,90 @@
+/**
+ * The name of each member on all screens. A removed member has none. Otherwise the first of these counts: a bot's name,
+ * a name that the facilitator gave, a drawn name if the room draws names, the name that the person typed. A person who
+ * typed a name that is not free gets a drawn one.
+ */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { looksOf } from '#signaling/rules/names.ts';
+import { drawnName } from './drawn-names.ts';
+import type { ModerationOrders } from './orders.ts';
+
+export const removedName = 'Removed guest';
+/** For a member whose name this tab has not heard. */
+export const unknownName = 'somebody';
+
+export interface NameRecord {
+  readonly id: MemberId;
+  readonly name: string;
+}
+
+export interface NameSources extends Pick<ModerationOrders, 'given' | 'drawn'> {
+  readonly removed: ReadonlySet<MemberId>;
+  readonly bots: readonly NameRecord[];
+  /** What people typed; empty if it is unknown. Of two present people with one name, the first keeps it. */
+  readonly typed: readonly (NameRecord & { readonly present: boolean })[];
+}
+
+/** How `Bot 12` looks, with or without its space. */
+const botLook = /^\w+ bot ?\d[\dlo]*$|^\w+ bot [\dlo]+$/i;
+
+/** The table is made again whenever somebody comes, and a hall has a thousand names. */
+const knownLooks = new Map<string, readonly string[]>();
+const knownLooksMax = 8_000;
+
+function cachedLooksOf(name: string): readonly string[] {
+  if (knownLooks.size >= knownLooksMax) knownLooks.clear();
+  const looks = knownLooks.get(name) ?? looksOf(name);
+  knownLooks.set(name, looks);
+  return looks;
+}
+
+/** A set of names that also contains their look-alikes. */
+export class TakenNames {
+  readonly #looks = new Set<string>();
+
+  /** Starts with `names`, and with the words that screens use for people. */
+  constructor(names: Iterable<string> = []) {
+    for (const name of [removedName, unknownName, 'you', 'nobody', ...names]) this.add(name);
+  }
+
+  add(name: string): void {
+    for (const look of cachedLooksOf(name)) this.#looks.add(look);
+  }
+
+  /** The names of bots are always taken, also of those that do not exist yet. */
+  has(name: string): boolean {
+    return cachedLooksOf(name).some((look) => this.#looks.has(look) || botLook.test(look));
+  }
+}
+
+export function nameTable(sources: NameSources): ReadonlyMap<MemberId, string> {
+  const { removed, bots, given, drawn, typed } = sources;
+  const table = new Map([...removed].map((id) => [id, removedName]));
+  const taken = new TakenNames();
+  const give = (id: MemberId, name: string): void => {
+    table.set(id, name);
+    taken.add(name);
+  };
+  for (const { id, name } of [...bots, ...given]) if (!table.has(id)) give(id, name);
+  // Earlier results name a person by the first device. It gets another name only while it is present too.
+  for (const { was, name } of given) {
+    const isPresent = typed.some(({ id, present }) => id === was && present);
+    if (was && !isPresent && !table.has(was)) table.set(was, name);
+  }
+  const known = typed.filter(({ name }) => name !== '');
+  if (drawn === null) {
+    // A person who is gone does not block the name: after a wiped disk, that person comes back with a new key.
+    for (const { id, name, present } of known) {
+      if (!present && !table.has(id) && !taken.has(name)) table.set(id, name);
+    }
+    for (const { id, name } of known) if (!table.has(id) && !taken.has(name)) give(id, name);
+  }
+  const without = known.map(({ id }) => id).filter((id) => !table.has(id));
+  // Those in `drawn` draw even if they have another name by now. So a removal changes nobody else's name.
+  for (const [before, id] of [...new Set([...(drawn ?? []), ...without])].entries()) {
+    const name = drawnName(id, (word) => taken.has(word), before);
+    taken.add(name);
+    if (!table.has(id)) table.set(id, name);
+  }
+  return table;
+}

@@ -1,0 +1,74 @@
+/** What the facilitator has ordered about names and values. It is part of the charter, and has no text of a guest. */
+import * as v from 'valibot';
+import { replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
+import { nameSchema } from '#signaling/rules/names.ts';
+import { startOf } from './writers.ts';
+
+/** Entries of each list. New keys and values cost a guest nothing, and a charter must stay small. */
+export const moderatedMax = 256;
+
+const fingerprintDigits = 16;
+const upToMax = <T>(item: v.GenericSchema<unknown, T>) =>
+  v.pipe(v.array(item), v.maxLength(moderatedMax));
+
+export const moderationSchema = v.strictObject({
+  /** Names that the facilitator gave, oldest first. `was`: the same person on an earlier device. */
+  given: upToMax(
+    v.strictObject({
+      id: replicaIdSchema,
+      name: nameSchema,
+      was: v.exactOptional(replicaIdSchema),
+    }),
+  ),
+  /** The order in which people draw their names; `null`: they have the names that they typed. */
+  drawn: v.nullable(upToMax(replicaIdSchema)),
+  /** Keys and values that no screen shows, by {@link fingerprintOf}, oldest first. */
+  hidden: upToMax(v.pipe(v.string(), v.length(fingerprintDigits), v.hexadecimal())),
+  /** Whether big screens show an empty page. */
+  blank: v.boolean(),
+});
+export type ModerationOrders = v.InferOutput<typeof moderationSchema>;
+
+export const noModeration: ModerationOrders = { given: [], drawn: null, hidden: [], blank: false };
+
+/** Stands for a key or a value in the charter. 64 bits: a guest cannot find a text that hides somebody else's. */
+export const fingerprintOf = (text: string): string =>
+  sha256Hex(`synod/hidden/1 ${startOf(text)}`).slice(0, fingerprintDigits);
+
+/** Stands for a value that contains a hidden part. Only a screen that does not know its parts hides all of it. */
+export const undividedFingerprintOf = (value: string): string =>
+  sha256Hex(`synod/undivided/1 ${startOf(value)}`).slice(0, fingerprintDigits);
+
+/** An order: it returns the fields that it changes. */
+export type Moderate = (before: ModerationOrders) => Partial<ModerationOrders>;
+
+/** `name`: `null` gives the person's own name back. */
+export const rename =
+  (id: MemberId, name: string | null): Moderate =>
+  ({ given }) => {
+    const others = given.filter((one) => one.id !== id);
+    return { given: name === null ? others : [...others, { id, name }].slice(-moderatedMax) };
+  };
+
+/** `id` is the person who was `was`, and gets that person's `name`, votes and score. */
+export const passOn =
+  (was: MemberId, id: MemberId, name: string): Moderate =>
+  ({ given }) => {
+    const others = given.filter((one) => one.id !== id && one.id !== was);
+    return { given: [...others, { id, name, was }].slice(-moderatedMax) };
+  };
+
+/** Draws names for those of `people` who have none yet. Everybody else keeps the name that they drew. */
+export const drawNames =
+  (people: readonly MemberId[]): Moderate =>
+  ({ drawn }) => ({ drawn: [...new Set([...(drawn ?? []), ...people])].slice(0, moderatedMax) });
+
+export const hide =
+  (fingerprints: readonly string[]): Moderate =>
+  ({ hidden }) => ({ hidden: [...new Set([...hidden, ...fingerprints])].slice(-moderatedMax) });
+
+export const showAgain =
+  (fingerprints: readonly string[]): Moderate =>
+  ({ hidden }) => ({ hidden: hidden.filter((one) => !fingerprints.includes(one)) });

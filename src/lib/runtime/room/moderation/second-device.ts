@@ -1,0 +1,53 @@
+/**
+ * A person who comes back on another device has a new key, and finds their name taken. They enter as `Ana (2)`. Such a
+ * name proves nothing: it only makes *People* ask the facilitator, whose order then passes on the name and the score.
+ */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { lettersOf, looksOf, parseName } from '#signaling/rules/names.ts';
+
+const numbered = /^(.+) \((\d{1,2})\)$/su;
+
+/** `Ana` becomes `Ana (2)`, and that becomes `Ana (3)`. A name that would get too long loses its last letters. */
+export function nextDeviceName(name: string): string {
+  const [, base = name, number = '1'] = numbered.exec(name) ?? [];
+  const suffix = ` (${(Number(number) % 99) + 1})`;
+  const letters = lettersOf(base);
+  while (letters.length > 1 && parseName(letters.join('') + suffix) === null) letters.pop();
+  return letters.join('').trimEnd() + suffix;
+}
+
+/** The same text for all devices of one name. */
+const familyOf = (name: string): string =>
+  looksOf(nextDeviceName(name.replace(numbered, '$1')))[0] ?? '';
+
+export interface NamedPerson {
+  readonly id: MemberId;
+  /** The name that the facilitator gave, otherwise the one that the person typed. */
+  readonly name: string;
+  readonly present: boolean;
+}
+
+/** `id` may be the person who was `was`. */
+export interface Returner {
+  readonly id: MemberId;
+  readonly was: MemberId;
+}
+
+/**
+ * Present people whose name is that of somebody else with a number, or the very name of somebody absent: the name of a
+ * person who pressed *Leave*, or whose disk was wiped, is free again.
+ */
+export function returnersAmong(people: readonly NamedPerson[]): readonly Returner[] {
+  const families = new Map<string, NamedPerson[]>();
+  for (const person of people) {
+    const family = familyOf(person.name);
+    families.set(family, [...(families.get(family) ?? []), person]);
+  }
+  return [...families.values()].flatMap((family) =>
+    family.flatMap(({ id, name, present }) => {
+      const others = family.filter((other) => other.id !== id && !numbered.test(other.name));
+      const was = others.findLast((other) => numbered.test(name) || !other.present);
+      return present && was ? { id, was: was.id } : [];
+    }),
+  );
+}

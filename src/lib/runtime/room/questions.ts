@@ -1,0 +1,98 @@
+/**
+ * The one way to ask another tab and to wait for its answer. Any tab may be gone, slow or hostile, so each question
+ * has a limit, and takes one answer. The guard refuses answers to no question before they are unpacked (guard/table.ts).
+ */
+import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
+
+/** Give at least one of `waitMs`, `until` and `signal`. The first that is reached ends the question. */
+export interface TabQuestion<Answer> {
+  /** Sends the question. */
+  readonly send: () => void;
+  /** Whether an answer belongs to this question, and not to an earlier one. Absent: each does. */
+  readonly accepts?: (answer: Answer) => boolean;
+  /** How long to wait for this answer, in ms. */
+  readonly waitMs?: number;
+  /** The end of the time that a series of questions may take together, on the clock. After it, nothing is sent. */
+  readonly until?: number;
+  readonly signal?: AbortSignal | undefined;
+  /** Sends the question again this often, in ms. Absent: once. */
+  readonly repeatMs?: number;
+}
+
+interface OpenQuestion<Key, Answer> extends TabQuestion<Answer> {
+  readonly key: Key;
+  readonly end: (answer: Answer | null) => void;
+  limitTimer: TimerHandle | null;
+  repeatTimer: TimerHandle | null;
+}
+
+/** The open questions of one kind. A key says who or what is asked for: a member, or a digest. */
+export class OpenQuestions<Key, Answer> {
+  readonly #clock: Clock;
+  readonly #open = new Set<OpenQuestion<Key, Answer>>();
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
+
+  /** Resolves to the first accepted answer under `key`; to `null` if a limit comes first. Never rejects. */
+  ask(key: Key, question: TabQuestion<Answer>): Promise<Answer | null> {
+    const { signal, until = Infinity } = question;
+    if (signal?.aborted || until <= this.#clock.now()) return Promise.resolve(null);
+    return new Promise((resolve) => {
+      const giveUp = (): void => open.end(null);
+      const open: OpenQuestion<Key, Answer> = {
+        ...question,
+        key,
+        limitTimer: null,
+        repeatTimer: null,
+        end: (answer) => {
+          this.#open.delete(open);
+          this.#clear(open.limitTimer);
+          this.#clear(open.repeatTimer);
+          signal?.removeEventListener('abort', giveUp);
+          resolve(answer);
+        },
+      };
+      this.#open.add(open);
+      signal?.addEventListener('abort', giveUp);
+      this.#startLimit(open);
+      this.#send(open);
+    });
+  }
+
+  /** Ends the open questions under `key` that accept `answer`. Without one, it does nothing. */
+  answer(key: Key, answer: Answer): void {
+    for (const open of this.#open) {
+      if (open.key === key && (open.accepts?.(answer) ?? true)) open.end(answer);
+    }
+  }
+
+  /** Lets a receiver skip the costly check of an answer that nobody waits for. */
+  isOpen(key: Key): boolean {
+    return [...this.#open].some((open) => open.key === key);
+  }
+
+  /** Gives each open question its whole `waitMs` again, but no time after its `until`. */
+  prolong(): void {
+    for (const open of this.#open) this.#startLimit(open);
+  }
+
+  #startLimit(open: OpenQuestion<Key, Answer>): void {
+    const { waitMs = Infinity, until = Infinity } = open;
+    const ms = Math.min(waitMs, until - this.#clock.now());
+    this.#clear(open.limitTimer);
+    if (ms < Infinity) open.limitTimer = this.#clock.setTimeout(() => open.end(null), ms);
+  }
+
+  #send(open: OpenQuestion<Key, Answer>): void {
+    if (open.repeatMs !== undefined) {
+      open.repeatTimer = this.#clock.setTimeout(() => this.#send(open), open.repeatMs);
+    }
+    open.send();
+  }
+
+  #clear(timer: TimerHandle | null): void {
+    if (timer !== null) this.#clock.clear(timer);
+  }
+}

@@ -1,0 +1,325 @@
+/**
+ * Sends what a tab says to the others: over its links, and in a room with more people than seats also as relayed
+ * messages along a tree (relay-tree.ts). A tab remembers which peer delivered an author's message: messages to that
+ * author take the same way back.
+ *
+ * Nobody can get an honest tab punished (T5). A tab forwards only what has a valid signature and has passed its own
+ * guard, and never more than half of what the next tab allows. So a false signature is the forwarder's fault, and bad
+ * content with a valid signature is the author's.
+ */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { isAcceptableKey } from '#protocols/shared/contract/keys.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
+import { Allowance } from '#runtime/mesh/allowance.ts';
+import type { HelloSigner, HelloVerifier } from '#runtime/mesh/hello.ts';
+import type { MeshTransport, Section } from '#runtime/mesh/transport.ts';
+import type { Clock } from '#runtime/tab/clock.ts';
+import { burstMs, fitsRow, isRelayable, type Guard } from '../guard/guard.ts';
+import { typed, type Typed } from '../guard/sections.ts';
+import { costMsOf, table, type MessageType } from '../guard/table.ts';
+import { RelayPace } from './relay-pace.ts';
+import { RelayedLog } from './relayed-log.ts';
+import {
+  type RelayedMessage,
+  type RelayedKind,
+  passedOn,
+  readRelayed,
+  signedBytes,
+  writeRelayed,
+} from './relayed-message.ts';
+import { TraceQueue } from './trace-queue.ts';
+
+/** At most this many messages of one forwarder wait for a signature check. More are dropped: a flood must not fill the memory. */
+const checkingMax = 1_024;
+
+/** One byte sent to the parent instead of a message: start or stop forwarding to this tab. */
+const asks = { pass: 1, stop: 0 } as const;
+
+export interface MessengerOptions {
+  readonly self: MemberId;
+  /** Room code: it is signed with each message, which is therefore valid in this room only. */
+  readonly room: string;
+  readonly mesh: MeshTransport;
+  readonly clock: Clock;
+  readonly signer: HelloSigner;
+  readonly verify: HelloVerifier;
+  /** The number of this page load. */
+  readonly incarnation: number;
+  /** Whether `member` is known here. New keys are free, but each message costs every tab a signature check. */
+  readonly knows: (member: MemberId) => boolean;
+  readonly guard: Guard;
+  /** Handles a message for this tab that the guard let pass. */
+  readonly receive: (from: MemberId, message: Typed) => void;
+}
+
+export class Messenger {
+  /** Members of the running cluster, who are linked with each other; `null`: everybody is linked with everybody. */
+  clusterMembers: ReadonlySet<MemberId> | null = null;
+  /** Members whose pages are hidden. */
+  readonly unseen = new Set<MemberId>();
+  readonly #options: MessengerOptions;
+  readonly #traces: TraceQueue;
+  readonly #log = new RelayedLog();
+  readonly #ownPace = new RelayPace();
+  readonly #keys = new MemberMap<Uint8Array>();
+  /** By author: the peer that delivered its last message. */
+  readonly #ways = new MemberMap<MemberId>();
+  readonly #children = new Set<MemberId>();
+  /** By forwarder: its messages that wait for a signature check. */
+  readonly #checking = new MemberMap<number>();
+  /** By peer: what this tab may still forward to it. */
+  readonly #paces = new MemberMap<Record<'relayed' | 'relayedTrace', Allowance>>();
+  #parent: MemberId | null = null;
+  #written: number;
+  /** Messages are handled in the order in which they came, however long their signature checks take. */
+  #order: Promise<void> = Promise.resolve();
+
+  constructor(options: MessengerOptions) {
+    this.#options = options;
+    this.#traces = new TraceQueue(options.mesh, options.clock);
+    this.#written = options.incarnation * 2 ** 32;
+  }
+
+  /** Members whose links carry frames. */
+  linked(): MemberId[] {
+    const up = this.#options.mesh
+      .links()
+      .filter(({ state }) => state === 'up' || state === 'suspect');
+    return up.map(({ peer }) => peer);
+  }
+
+  /** The key by which `author` signed its messages; `null` before the first. */
+  keyOf(author: MemberId): Uint8Array | null {
+    return this.#keys.get(author) ?? null;
+  }
+
+  /** The tab that forwards relayed messages to this one; `null`: none. */
+  get parent(): MemberId | null {
+    return this.#parent;
+  }
+
+  /** Changes the parent. The old one stops forwarding; the new one and this tab send each other the newest messages. */
+  attachTo(above: MemberId | null): void {
+    const before = this.#parent;
+    this.#parent = above;
+    if (before && before !== above) this.#ask(before, 'stop');
+    if (!above) return;
+    this.#ask(above, 'pass');
+    this.#catchUp(above);
+  }
+
+  /** Whether `peer` has asked this tab to forward messages to it. */
+  isChild(peer: MemberId): boolean {
+    return this.#children.has(peer);
+  }
+
+  /** The link to `peer` is gone: it is neither parent nor child any more. */
+  lost(peer: MemberId): void {
+    this.#children.delete(peer);
+    if (this.#parent === peer) this.#parent = null;
+  }
+
+  /** Sends to one member: over a link if there is one, otherwise by relay. */
+  say(to: MemberId, all: readonly Section[]): void {
+    const sections = all.filter(isSendable);
+    const { mesh, guard, clock } = this.#options;
+    for (const section of sections) guard.sent(to, section);
+    if (mesh.send(to, sections) !== 'no-link' || !this.clusterMembers) return;
+    for (const section of sections) {
+      if (this.#ownPace.trySpend(to, messageOf(section), clock.now()))
+        void this.#write(section, to);
+    }
+  }
+
+  /** Sends to everybody; or only to all linked members, if the table lets the message travel no further. */
+  tellAll(section: Section): void {
+    if (!isSendable(section)) return;
+    const { mesh, guard } = this.#options;
+    const isRelayed = isRelayable(messageOf(section).type, null);
+    for (const peer of isRelayed ? this.#direct() : this.linked()) {
+      guard.sent(peer, section);
+      mesh.send(peer, [section]);
+    }
+    if (this.clusterMembers) void this.#write(section, null);
+  }
+
+  /**
+   * Sends a batch of trace to every screen, as soon as its link is idle. In a small room hidden pages get it too, so
+   * that they can show all of it later.
+   */
+  tellScreens(section: Section): void {
+    if (!isSendable(section)) return;
+    const screens = this.#direct();
+    const isSmall = screens.length < limits.smallRoomMax;
+    const seen = isSmall ? screens : screens.filter((peer) => !this.unseen.has(peer));
+    this.#traces.add(seen, section, this.#options.self);
+    if (this.clusterMembers) void this.#write(section, null);
+  }
+
+  /** Sends the content of the store to everybody but `members`, who have a copy. */
+  tellWatchers(members: readonly MemberId[], report: () => Section): void {
+    const watching = this.linked().filter((peer) => !members.includes(peer));
+    if (!this.clusterMembers && watching.length === 0) return;
+    const section = report();
+    if (this.clusterMembers) return void this.#write(section, null);
+    for (const peer of watching) this.#options.mesh.send(peer, [section]);
+  }
+
+  /** Takes a section from the link of `from`. */
+  onSection(from: MemberId, section: Section): void {
+    const { guard, receive } = this.#options;
+    guard.fromLink(from, section, (message) => {
+      const { type, body } = message;
+      if (type === 'relayAsk') this.#asked(from, body[0] === asks.pass);
+      else if (type === 'relayed' || type === 'relayedTrace') this.#check(from, body);
+      else receive(from, message);
+    });
+  }
+
+  #check(from: MemberId, bytes: Uint8Array): void {
+    const { self, room, verify, knows, guard } = this.#options;
+    const message = readRelayed(bytes);
+    if (!message) return guard.budgets.refuse(from, 'invalid');
+    const { author, publicKey, signature } = message;
+    if (author === self || !knows(author) || guard.budgets.isMuted(author)) return;
+    const checking = this.#checking.get(from) ?? 0;
+    if (this.#log.isRead(message) || checking >= checkingMax) return;
+    this.#checking.set(from, checking + 1);
+    const isGood = verify(publicKey, signedBytes(bytes, room), signature);
+    this.#order = this.#order.then(async () => {
+      const good = (await isGood) && this.#hasGoodKey(message);
+      this.#checking.set(from, (this.#checking.get(from) ?? 1) - 1);
+      // Outside this promise: after an exception of a handler, no later message would be handled.
+      if (good) queueMicrotask(() => this.#admit(message, from));
+      else guard.budgets.refuse(from, 'invalid');
+    });
+  }
+
+  #hasGoodKey({ author, publicKey }: RelayedMessage): boolean {
+    if (this.#keys.has(author)) return true;
+    if (!isAcceptableKey(publicKey)) return false;
+    this.#keys.set(author, publicKey);
+    return true;
+  }
+
+  #admit(relayed: RelayedMessage, forwarder: MemberId): void {
+    if (this.#log.isRead(relayed)) return;
+    this.#log.read(relayed);
+    const { self, guard, receive } = this.#options;
+    const { author, to } = relayed;
+    guard.fromRelay({ ...relayed, forwarder }, (message) => {
+      this.#ways.set(author, forwarder);
+      if (to !== null && to !== self) return this.#passTo(to, relayed, forwarder);
+      if (to === null) this.#spread(relayed, forwarder);
+      const isNews = this.#keep(relayed, message.type);
+      if (isNews && isFor(self, relayed, this.clusterMembers)) receive(author, message);
+    });
+  }
+
+  /** Keeps a message for latecomers if the table says so. `false`: a newer one has replaced it. */
+  #keep(message: RelayedMessage, type: MessageType): boolean {
+    const isKept = message.to === null && table[type].travels === 'newest';
+    return !isKept || this.#log.keep(message, type);
+  }
+
+  async #write(section: Section, to: MemberId | null): Promise<void> {
+    const { type } = messageOf(section);
+    if (!isRelayable(type, to)) return;
+    const { room, signer } = this.#options;
+    const header = { to, kind: section.kind as RelayedKind, number: ++this.#written };
+    const message = readRelayed(await writeRelayed(header, section.bytes, { room, signer }));
+    if (!message) return;
+    if (to) return this.#passTo(to, message, null);
+    this.#keep(message, type);
+    this.#spread(message, null);
+  }
+
+  /** Forwards to the parent and the children, but not back to `from`. */
+  #spread(message: RelayedMessage, from: MemberId | null): void {
+    const branches = [...this.#children, ...(this.#parent ? [this.#parent] : [])];
+    this.#send(
+      branches.filter((peer) => peer !== from && this.#leadsTo(peer, message)),
+      message,
+    );
+  }
+
+  #passTo(to: MemberId, message: RelayedMessage, from: MemberId | null): void {
+    const linked = new Set(this.linked());
+    const ways = [to, this.#ways.get(to), this.#parent];
+    const next = ways.find((peer) => peer && peer !== from && linked.has(peer));
+    if (next) this.#send([next], message);
+  }
+
+  #send(to: readonly MemberId[], message: RelayedMessage): void {
+    const bytes = passedOn(message);
+    if (!bytes) return;
+    const kind = message.kind === 'trace' ? 'relayedTrace' : 'relayed';
+    const { mesh, clock } = this.#options;
+    const costMs = 2 * costMsOf(kind, bytes.byteLength);
+    const peers = to.filter((peer) => this.#paceOf(peer)[kind].trySpend(costMs, clock.now()));
+    if (kind === 'relayedTrace') this.#traces.add(peers, { kind, bytes }, message.author);
+    else for (const peer of peers) mesh.send(peer, [{ kind, bytes }]);
+  }
+
+  #paceOf(peer: MemberId): Record<'relayed' | 'relayedTrace', Allowance> {
+    return this.#paces.ensure(peer, () => ({
+      relayed: new Allowance(burstMs),
+      relayedTrace: new Allowance(burstMs),
+    }));
+  }
+
+  #ask(peer: MemberId, what: keyof typeof asks): void {
+    this.#options.mesh.send(peer, [{ kind: 'relayed', bytes: new Uint8Array([asks[what]]) }]);
+  }
+
+  #asked(peer: MemberId, pass: boolean): void {
+    if (!pass) return void this.#children.delete(peer);
+    this.#children.add(peer);
+    this.#catchUp(peer);
+  }
+
+  #catchUp(peer: MemberId): void {
+    for (const message of this.#log.newest()) {
+      if (message.author !== peer && this.#leadsTo(peer, message)) this.#send([peer], message);
+    }
+  }
+
+  /** The parent gets every message, to forward it: a bot's parent may itself be a member of the cluster. */
+  #leadsTo(peer: MemberId, message: RelayedMessage): boolean {
+    return peer === this.#parent || isFor(peer, message, this.clusterMembers);
+  }
+
+  /** Members that this tab tells over links: all; with a relay tree only those of the cluster, if it is one of them. */
+  #direct(): readonly MemberId[] {
+    const { clusterMembers } = this;
+    if (!clusterMembers) return this.linked();
+    return clusterMembers.has(this.#options.self)
+      ? this.linked().filter((peer) => clusterMembers.has(peer))
+      : [];
+  }
+}
+
+/** The message in a section that this tab has written. */
+function messageOf(section: Section): Typed {
+  const message = typed(section);
+  if (!message) throw new Error('this message has no row in the table');
+  return message;
+}
+
+/** A liar may make an honest message grow beyond its row. The receiver would refuse it, and blame this tab. */
+function isSendable(section: Section): boolean {
+  const message = typed(section);
+  if (message && fitsRow(message)) return true;
+  console.error(`A message of type ${message?.type} is too large, and was not sent.`);
+  return false;
+}
+
+/** Members of the cluster tell each other over links only: a relay must not bypass a cut link. */
+function isFor(
+  peer: MemberId,
+  { author }: RelayedMessage,
+  clusterMembers: ReadonlySet<MemberId> | null,
+): boolean {
+  return !clusterMembers?.has(peer) || !clusterMembers.has(author);
+}

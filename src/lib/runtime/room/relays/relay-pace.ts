@@ -1,0 +1,41 @@
+/**
+ * Keeps what this tab writes by relay to single members within the rate of each row (T5). The next tab counts these
+ * messages by author, and most of them are answers. Without this, a guest could ask with several keys at once: the
+ * honest author would be muted for its answers, and its answers to everybody else would be dropped.
+ */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
+import { signalingLimits } from '#signaling/rules/messages.ts';
+import { Allowance } from '#runtime/mesh/allowance.ts';
+import { burstMs, queueMs, relayCostMsOf } from '../guard/guard.ts';
+import type { Typed } from '../guard/sections.ts';
+import type { MessageType } from '../guard/table.ts';
+
+interface Pace {
+  /** What the next tab passes or queues. */
+  readonly whole: Allowance;
+  /** The part of it for receivers who got more than their share. The rest is kept for the others. */
+  readonly open: Allowance;
+  /** By receiver: its equal share in a full room. */
+  readonly shares: MemberMap<Allowance>;
+}
+
+export class RelayPace {
+  readonly #paces: Partial<Record<MessageType, Pace>> = {};
+
+  /** Whether `message` may be sent to `to` now. If so, it is counted. */
+  trySpend(to: MemberId, message: Typed, nowMs: number): boolean {
+    const { whole, open, shares } = (this.#paces[message.type] ??= {
+      whole: new Allowance(burstMs + queueMs),
+      open: new Allowance(burstMs + queueMs / 2),
+      shares: new MemberMap(),
+    });
+    const costMs = relayCostMsOf(message);
+    const share = shares.ensure(to, () => new Allowance(burstMs));
+    const isInShare = share.trySpend(costMs * signalingLimits.membersPerRoomMax, nowMs);
+    if (!(isInShare ? whole : open).isOpen(nowMs)) return false;
+    whole.spend(costMs, nowMs);
+    open.spend(costMs, nowMs);
+    return true;
+  }
+}

@@ -1,0 +1,82 @@
+/**
+ * Tells the screens the state of this tab's machine, and watchers its store. Both are repeated, and not only sent at a
+ * change: a screen may have been away, cut off or not there yet.
+ */
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { FromReplica } from '#runtime/tab/worker-messages.ts';
+import type { EpochRun } from './epoch/epoch-run.ts';
+import { sectionOf } from './guard/sections.ts';
+import { declaredFaults, machineReport, ReportFilter, storeReport } from './reports.ts';
+import type { RoomSession, SessionNews } from './session.ts';
+
+type Store = Extract<FromReplica, { type: 'store' }>;
+
+/** An unchanged store is repeated after this long, in ms. It may have 170 kB. */
+const storeRepeatMs = 10_000;
+
+export class Reporter {
+  readonly #session: RoomSession;
+  readonly #emit: (news: SessionNews) => void;
+  readonly #filter = new ReportFilter();
+  #store: { readonly run: EpochRun; readonly news: Store } | null = null;
+  #storeDueAt = 0;
+
+  /** @param emit tells this tab's own screen */
+  constructor(session: RoomSession, emit: (news: SessionNews) => void) {
+    this.#session = session;
+    this.#emit = emit;
+  }
+
+  /** Reports the machine at once. */
+  report(): void {
+    this.#filter.forget();
+    this.reportChange();
+  }
+
+  /** Reports the machine, unless the others know all that already. */
+  reportChange(to: 'all' | 'own screen' = 'all'): void {
+    const { id, run, machine, mesh, controls, options, relays, isSecret } = this.#session;
+    if (!run?.machine || !machine) return;
+    const settings = { ...controls.settings, faults: declaredFaults(run, mesh) };
+    const report = machineReport(run, machine, settings, options.pace());
+    const isDue = to === 'all' && this.#filter.passes(report, options.clock.now());
+    if (isDue && run.seated && !isSecret) relays.messenger.tellAll(sectionOf(report));
+    this.#emit({ type: 'machine', from: id, report });
+  }
+
+  /** A new link or a new screen knows nothing yet. The next regular report has everything. */
+  forget(): void {
+    this.#filter.forget();
+    this.#storeDueAt = 0;
+  }
+
+  /** The replica's trace was sent. */
+  traced(): void {
+    this.#filter.traced(this.#session.options.clock.now());
+  }
+
+  /** The store of the replica of `run` has changed. */
+  onStore(run: EpochRun, news: Store): void {
+    this.#store = { run, news };
+    this.#reportStore();
+  }
+
+  /** To be called every second or two. `members`: this one and those that it has links with. */
+  tick(members: number): void {
+    const { charter, machine, options } = this.#session;
+    // In a large room, hidden pages and relays get no trace, and rely on these reports.
+    if (charter?.relayed || members > limits.smallRoomMax) this.report();
+    else this.reportChange();
+    const isDue = options.clock.now() >= this.#storeDueAt;
+    if (isDue && machine?.condition === 'running') this.#reportStore();
+  }
+
+  #reportStore(): void {
+    const { id, run, relays, moderation, options } = this.#session;
+    if (!run?.seated || this.#store?.run !== run) return;
+    const { news } = this.#store;
+    this.#storeDueAt = options.clock.now() + storeRepeatMs;
+    this.#emit({ ...news, from: id });
+    relays.tellStore(() => sectionOf(storeReport(run, news, moderation)));
+  }
+}

@@ -1,0 +1,47 @@
+/**
+ * What a copy of a tab may ask of the tab that holds the seat: to let go, so that the replica moves to the copy; or to
+ * act as two replicas with one key, like a cloned disk.
+ */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { isHeld } from '../entry/claim.ts';
+import type { PagePlatform } from '#runtime/platform/platform.ts';
+import { delay } from '#runtime/tab/clock.ts';
+
+export type HandoverRequest = 'let go' | 'twin';
+
+const channelName = 'synod-handover';
+
+/** How long a tab usually takes to do so, in ms. */
+const answerMs = 400;
+/** How long a busy tab may take to let go, in ms. One that the browser has frozen never does. */
+const letGoMsMax = 10_000;
+
+/** Asks the tab that holds `id`, and gives it time to act. */
+export async function askHolder(
+  platform: PagePlatform,
+  id: MemberId,
+  request: HandoverRequest,
+): Promise<void> {
+  const channel = platform.openChannel(channelName);
+  channel?.postMessage({ id, request });
+  const until = platform.clock.now() + (request === 'let go' ? letGoMsMax : 0);
+  do await delay(platform.clock, answerMs);
+  while (platform.clock.now() < until && (await isHeld(platform, id)));
+  channel?.close();
+}
+
+/** Calls `grant` when another tab has a request for the holder of `id`. Returns a function that stops listening. */
+export function onAskedFor(
+  platform: PagePlatform,
+  id: MemberId,
+  grant: (request: HandoverRequest) => void,
+): () => void {
+  const channel = platform.openChannel(channelName);
+  if (!channel) return () => undefined;
+  channel.onmessage = ({ data }: MessageEvent<unknown>) => {
+    if (typeof data !== 'object' || data === null || !('id' in data) || data.id !== id) return;
+    if ('request' in data && (data.request === 'let go' || data.request === 'twin'))
+      grant(data.request);
+  };
+  return () => channel.close();
+}

@@ -1,0 +1,32 @@
+/** Who a member is: an Ed25519 key pair. */
+import { memberIdOf } from '#protocols/shared/contract/keys.ts';
+import type { HelloSigner } from '#runtime/mesh/hello.ts';
+import { ed25519 } from '@noble/curves/ed25519.js';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { Platform } from '#runtime/platform/platform.ts';
+
+export interface Identity {
+  readonly id: MemberId;
+  /** 32 bytes. */
+  readonly publicKey: Uint8Array;
+  /** The 32-byte seed of RFC 8032. It never leaves this page and its workers. */
+  readonly secretKey: Uint8Array;
+}
+
+/** A new key pair. */
+export function createIdentity({ randomBytes }: Pick<Platform, 'randomBytes'>): Identity {
+  return identityOf(randomBytes(32));
+}
+
+/** The identity with this seed. */
+export function identityOf(secretKey: Uint8Array): Identity {
+  const publicKey = ed25519.getPublicKey(secretKey);
+  return { id: memberIdOf(publicKey), publicKey, secretKey };
+}
+
+export async function createSigner(
+  { crypto }: Pick<Platform, 'crypto'>,
+  { publicKey, secretKey }: Identity,
+): Promise<HelloSigner> {
+  return { publicKey, sign: await crypto.createSign(secretKey) };
+}

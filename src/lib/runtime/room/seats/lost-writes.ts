@@ -1,0 +1,57 @@
+/**
+ * Follows the writes that a lying disk keeps in the memory of a replica's worker, in one epoch. A reload or a closed
+ * tab loses them as a crash does, and the next page must know that. So the seat stores a mark while there are any.
+ */
+import type { Unstored } from '#runtime/host/disk-cache.ts';
+import type { Seat } from './seats.ts';
+
+/** The record with the mark. Its value is the cluster of the epoch. */
+const markKey = 'unstored';
+
+export class LostWrites {
+  /** What the running worker keeps, or what the last one has lost; `null`: nothing. */
+  unstored: Unstored | null = null;
+  /** Whether acknowledged writes were lost in this epoch. The replica then counts as faulty until the epoch ends. */
+  hasLost = false;
+  readonly #seat: Pick<Seat, 'get' | 'put'>;
+  readonly #cluster: string;
+  readonly #onLost: () => void;
+  #isDown = false;
+
+  /** @param onLost called at the first loss */
+  constructor(seat: Pick<Seat, 'get' | 'put'>, cluster: string, onLost: () => void) {
+    this.#seat = seat;
+    this.#cluster = cluster;
+    this.#onLost = onLost;
+  }
+
+  /** Reads the mark of an earlier page. */
+  async load(): Promise<void> {
+    const mark = await this.#seat.get(markKey);
+    if (mark.ok && mark.value === this.#cluster) this.#lose();
+  }
+
+  /** News of the worker. It may arrive after the crash. */
+  report(unstored: Unstored | null): void {
+    const hasTurned = (unstored === null) !== (this.unstored === null);
+    this.unstored = unstored;
+    if (hasTurned && !this.hasLost) void this.#seat.put(markKey, unstored && this.#cluster);
+    if (this.#isDown) this.crashed();
+  }
+
+  crashed(): void {
+    this.#isDown = true;
+    if (this.unstored) this.#lose();
+  }
+
+  started(): void {
+    this.#isDown = false;
+    this.unstored = null;
+  }
+
+  #lose(): void {
+    if (this.hasLost) return;
+    this.hasLost = true;
+    this.#onLost();
+  }
+}

@@ -1,0 +1,215 @@
+/**
+ * The seats of this browser: creates, reopens, offers and forgets them. A seat is held by one tab at a time (claim.ts);
+ * its key, its counters and its log are one database (tab/storage/seat-db.ts).
+ */
+import { bytesToHex } from '@noble/hashes/utils.js';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { PersistOutcome } from '#runtime/host/storage.ts';
+import { deleteSeatDb } from '#runtime/tab/storage/seat-db.ts';
+import {
+  addToIndex,
+  allSeats,
+  dropFromIndex,
+  dropSeatOfTab,
+  seatOfTab,
+  setSeatOfTab,
+} from '#runtime/tab/storage/seat-index.ts';
+import { SeatRecords, type SeatFacts } from '#runtime/tab/storage/seat-records.ts';
+import { claimNewSeat, claimSeat, isHeld, type TabClaim } from '../entry/claim.ts';
+import { createIdentity } from './identity.ts';
+import { Seat } from './seat.ts';
+import type { PagePlatform } from '#runtime/platform/platform.ts';
+import { delay } from '#runtime/tab/clock.ts';
+
+export { Seat } from './seat.ts';
+
+export type SeatRole = SeatFacts['role'];
+
+export interface NewSeat {
+  /** Code of the room; empty while it has none ({@link Seat.setRoom}). */
+  readonly room: string;
+  readonly name: string;
+  readonly role: SeatRole;
+}
+
+export type SeatOutcome =
+  | { readonly ok: true; readonly seat: Seat }
+  /**
+   * `none`: this tab never had a seat here. `held`: another tab has it, so this one is a duplicate. `lost`: its disk is
+   * gone, so this person can only continue as a new member. `failed`: it may work later. `error` is the same in words.
+   */
+  | {
+      readonly ok: false;
+      readonly why: 'none' | 'held' | 'lost' | 'failed';
+      readonly error: string;
+    };
+
+/** "You were Ana here": a seat of this browser that no tab holds. */
+export type SeatOffer = Pick<SeatFacts, 'id' | 'name' | 'room' | 'role' | 'lastSeen'>;
+
+/** Creates a seat with a new key and a new database. From now on it is this tab's seat in that room. */
+export async function createSeat(
+  platform: PagePlatform,
+  { room, name, role }: NewSeat,
+): Promise<SeatOutcome> {
+  const identity = createIdentity(platform);
+  const claimed = await claimNewSeat(platform, identity.id);
+  if (!claimed.ok) return { ok: false, why: 'failed', error: claimed.error };
+  const now = platform.clock.wallClock();
+  const facts: SeatFacts = {
+    id: identity.id,
+    secretKey: bytesToHex(identity.secretKey),
+    publicKey: bytesToHex(identity.publicKey),
+    room,
+    name,
+    role,
+    pageIncarnation: 1,
+    replicaIncarnation: 0,
+    createdAt: now,
+    lastSeen: now,
+  };
+  const gone = new Notice();
+  const created = await SeatRecords.create(platform, facts, gone.give);
+  if (created.ok) return seated(platform, claimed.claim, created, gone);
+  claimed.claim.release();
+  return { ok: false, why: 'failed', error: created.error };
+}
+
+/** Opens a seat of this browser. Stores the new page incarnation before anybody can use it. */
+export async function openSeat(platform: PagePlatform, id: MemberId): Promise<SeatOutcome> {
+  const claimed = await claimSeat(platform, id);
+  if (!claimed.ok) {
+    return { ok: false, why: claimed.held ? 'held' : 'failed', error: claimed.error };
+  }
+  const refuse = (why: 'lost' | 'failed', error: string): SeatOutcome => {
+    claimed.claim.release();
+    return { ok: false, why, error };
+  };
+  const gone = new Notice();
+  const opened = await SeatRecords.open(platform, id, gone.give);
+  if (!opened.ok) return refuse(opened.lost ? 'lost' : 'failed', opened.error);
+  const { records } = opened;
+  const updated = await records.update((facts) => ({
+    ...facts,
+    pageIncarnation: facts.pageIncarnation + 1,
+    lastSeen: platform.clock.wallClock(),
+  }));
+  if (updated.ok) return seated(platform, claimed.claim, { records, facts: updated.facts }, gone);
+  records.close();
+  return refuse('failed', updated.error);
+}
+
+/** How long the old page may still hold its seat after a reload, in ms: a busy browser ends it late. */
+const endingMs = 20_000;
+const againMs = 200;
+
+/**
+ * After a reload: reopens the seat that this tab held in `room`. In a copy of a tab that fails with `held`, and the
+ * copy forgets the seat.
+ */
+export async function resumeSeat(platform: PagePlatform, room: string): Promise<SeatOutcome> {
+  const id = seatOfTab(platform, room);
+  if (!id) return { ok: false, why: 'none', error: 'This tab has no seat in this room yet.' };
+  const { clock } = platform;
+  const until = clock.now() + (platform.isReloaded() ? endingMs : 0);
+  for (;;) {
+    const outcome = await openSeat(platform, id);
+    if (outcome.ok || outcome.why !== 'held') return outcome;
+    if (clock.now() >= until) {
+      dropSeatOfTab(platform, id);
+      return outcome;
+    }
+    await delay(clock, againMs);
+  }
+}
+
+/**
+ * The seats that no tab holds, of one room or of all, last used first. Without bots: they follow their tab's person.
+ */
+export async function offers(platform: PagePlatform, room?: string): Promise<SeatOffer[]> {
+  const facts = await Promise.all((await allSeats(platform)).map((id) => readFacts(platform, id)));
+  const here = facts
+    .filter((seat) => seat !== null)
+    .filter(({ role }) => role === 'member' || role === 'facilitator')
+    .filter((seat) => seat.room === (room ?? seat.room));
+  const held = await Promise.all(here.map((seat) => isHeld(platform, seat.id)));
+  return here
+    .filter((_, position) => !held[position])
+    .map(({ id, name, room, role, lastSeen }) => ({ id, name, room, role, lastSeen }))
+    .sort((a, b) => b.lastSeen - a.lastSeen);
+}
+
+/** Deletes key and log of one seat. Tabs that hold it close its disk, and learn of it by {@link Seat.onGone}. */
+export async function forgetSeat(platform: PagePlatform, id: MemberId): Promise<PersistOutcome> {
+  const outcome = await deleteSeatDb(platform, id);
+  if (!outcome.ok) return outcome;
+  dropFromIndex(platform, id);
+  dropSeatOfTab(platform, id);
+  return outcome;
+}
+
+/** Deletes every key and log of this browser. `left`: seats that a tab did not release. */
+export async function forgetAll(
+  platform: PagePlatform,
+): Promise<{ deleted: number; left: MemberId[] }> {
+  const ids = await allSeats(platform);
+  const outcomes = await Promise.all(ids.map((id) => forgetSeat(platform, id)));
+  const left = ids.filter((_, position) => !outcomes[position]?.ok);
+  return { deleted: ids.length - left.length, left };
+}
+
+/**
+ * Deletes the disk of this seat, and creates a new member with the same name: the old key with an empty log could vote
+ * twice. The old seat's replica must be stopped first.
+ */
+export async function wipe(platform: PagePlatform, seat: Seat): Promise<SeatOutcome> {
+  const { room, name, role } = seat;
+  seat.close();
+  const forgotten = await forgetSeat(platform, seat.id);
+  if (!forgotten.ok) return { ok: false, why: 'failed', error: forgotten.error };
+  return createSeat(platform, { room, name, role });
+}
+
+async function readFacts(platform: PagePlatform, id: MemberId): Promise<SeatFacts | null> {
+  const opened = await SeatRecords.open(platform, id);
+  if (!opened.ok) {
+    if (opened.lost) dropFromIndex(platform, id);
+    return null;
+  }
+  opened.records.close();
+  return opened.facts;
+}
+
+interface Opened {
+  readonly records: SeatRecords;
+  readonly facts: SeatFacts;
+}
+
+async function seated(
+  platform: PagePlatform,
+  claim: TabClaim,
+  opened: Opened,
+  gone: Notice,
+): Promise<SeatOutcome> {
+  const seat = await Seat.from(platform, claim, opened.records, opened.facts);
+  gone.tell((why) => seat.lose(why));
+  if (seat.room !== '' && seat.role !== 'bot') setSeatOfTab(platform, seat.room, seat.id);
+  addToIndex(platform, seat.id);
+  return { ok: true, seat };
+}
+
+/** Keeps one notice that may come before its listener. */
+class Notice {
+  #why: string | null = null;
+  #listener: ((why: string) => void) | null = null;
+
+  readonly give = (why: string): void => {
+    this.#why = why;
+    this.#listener?.(why);
+  };
+
+  tell(listener: (why: string) => void): void {
+    this.#listener = listener;
+    if (this.#why !== null) listener(this.#why);
+  }
+}

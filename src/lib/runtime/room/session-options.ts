@@ -1,0 +1,31 @@
+/** What a member's session in a room needs. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { FaultyMesh } from '#runtime/mesh/faults.ts';
+import type { Clock } from '#runtime/tab/clock.ts';
+import type { SeatFileOptions } from './files/seat-file.ts';
+import type { TabPace } from './messages.ts';
+import type { Dialler } from './relays/relays.ts';
+import type { Seat } from './seats/seats.ts';
+import type { DeviceFacts, MemberPlatform } from '#runtime/platform/platform.ts';
+
+export interface SessionOptions extends Pick<SeatFileOptions, 'draft'> {
+  readonly platform: MemberPlatform;
+  readonly seat: Seat;
+  readonly mesh: FaultyMesh;
+  /** Its timers are on time also while the page is hidden. */
+  readonly clock: Clock;
+  readonly code: string;
+  /** Who opened the room. */
+  readonly founder: MemberId;
+  readonly wantsSeat: boolean;
+  /** The disk of an earlier seat was wiped: this is a new member with the old name. */
+  readonly cameBackWiped: boolean;
+  /** How smoothly this tab runs; `null` if several members share one page. */
+  readonly pace: () => TabPace | null;
+  /** What this device can do; `null` if it is not reported. */
+  readonly facts: (() => Promise<DeviceFacts>) | null;
+  /** Makes and ends links in a room too large for links between all. */
+  readonly dialler: Dialler;
+  /** The key that a member proved over a link; `null` before its first link. */
+  readonly keyOf: (member: MemberId) => Uint8Array | null;
+}

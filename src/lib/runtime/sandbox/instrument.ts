@@ -1,0 +1,161 @@
+/**
+ * Makes a file note its lines while it runs. A file is always run in this form, so it behaves the same whether or not
+ * somebody asks for the lines, and every failure has its line.
+ */
+import type { AnyNode } from 'acorn';
+import { FileError } from '#protocols/shared/contract/sandbox.ts';
+import { type ParsedFile, tooDeep } from './parse.ts';
+
+/** In the script, `marks[0]` is the current line, and `marks[n]` is 1 once line n has run. */
+export const marks = '$synodLines';
+/** Holds the result of a call for a moment. */
+export const callResult = '$synodResult';
+
+export interface InstrumentedFile {
+  /** Statements without `export`. They need the two variables above. */
+  readonly script: string;
+  readonly lineCount: number;
+  /** By name: the lines that write to something of that name. */
+  readonly writers: ReadonlyMap<string, ReadonlySet<number>>;
+}
+
+/** Levels of the syntax tree. Each `else if` is one. */
+const depthMax = 150;
+const changingMethods = /^(push|pop|shift|unshift|splice|sort|reverse|fill|copyWithin)$/;
+const noImport = 'A file cannot import anything. All that it can use is there without an import.';
+const noAsync =
+  'A file cannot use async or await. Each function does its work at once, and returns.';
+
+const lineOf = (node: AnyNode): number => node.loc?.start.line ?? 1;
+const mark = (node: AnyNode): string => `${marks}[${marks}[0]=${lineOf(node)}]=1`;
+const isNode = (value: unknown): value is AnyNode =>
+  typeof (value as Partial<AnyNode> | null)?.type === 'string';
+
+function refuseUnsupported(node: AnyNode): void {
+  const { type } = node;
+  const hasSource = 'source' in node && node.source !== null;
+  if (hasSource || (type === 'MetaProperty' && node.meta.name === 'import')) {
+    throw new FileError(noImport, lineOf(node));
+  }
+  if (
+    type === 'AwaitExpression' ||
+    ('async' in node && node.async) ||
+    ('await' in node && node.await)
+  ) {
+    throw new FileError(noAsync, lineOf(node));
+  }
+  if (type === 'ExportDefaultDeclaration' && !('id' in node.declaration && node.declaration.id)) {
+    throw new FileError('Declare each function by its name, without export default.', lineOf(node));
+  }
+}
+
+/** `saved.log[i].term` writes to `saved` and to `log`, but not to the `term` beside the log. */
+function namesIn(target: AnyNode): string[] {
+  if (target.type === 'Identifier') return [target.name];
+  if (target.type === 'ArrayPattern') {
+    return target.elements.flatMap((element) => (element ? namesIn(element) : []));
+  }
+  if (target.type !== 'MemberExpression') return [];
+  const { object, property, computed } = target;
+  const isOfItem = object.type === 'MemberExpression' && object.computed;
+  return [...namesIn(object), ...(computed || isOfItem ? [] : namesIn(property))];
+}
+
+function namesWrittenBy(node: AnyNode): string[] {
+  if (node.type === 'AssignmentExpression') return namesIn(node.left);
+  if (node.type === 'UpdateExpression') return namesIn(node.argument);
+  if (node.type !== 'CallExpression' || node.callee.type !== 'MemberExpression') return [];
+  const { object, property } = node.callee;
+  return property.type === 'Identifier' && changingMethods.test(property.name)
+    ? namesIn(object)
+    : [];
+}
+
+/** The text to put before and after `node`, which is the field `field` of `parent`. */
+function wrapperOf(node: AnyNode, parent: AnyNode, field: string): readonly [string, string] {
+  const isStatement = /(Statement|Declaration)$/.test(node.type);
+  if (isStatement) {
+    const isSilent = /^(Block|Empty|Function)/.test(node.type) || node.type.startsWith('Export');
+    const isInList = /^(Program|BlockStatement|StaticBlock|SwitchCase|Export)/.test(parent.type);
+    // A label must stay at its loop, and the head of a `for` has no room for a statement.
+    if (isSilent || parent.type === 'LabeledStatement' || /^(init|left)$/.test(field))
+      return ['', ''];
+    return isInList ? [`;${mark(node)};`, ''] : [`{${mark(node)};`, '}'];
+  }
+  const isLoopTest = field === 'test' && /^(While|DoWhile|For)Statement$/.test(parent.type);
+  const isShortBody = field === 'body' && parent.type === 'ArrowFunctionExpression';
+  return isLoopTest || isShortBody ? [`(${mark(node)},`, ')'] : ['', ''];
+}
+
+/** The nodes below `node` in the order of the text, each with the field that holds it. */
+function childrenOf(node: AnyNode): { readonly field: string; readonly child: AnyNode }[] {
+  const children = Object.entries(node).flatMap(([field, value]) =>
+    [value].flat().flatMap((child) => (isNode(child) ? [{ field, child }] : [])),
+  );
+  return children.sort((a, b) => a.child.start - b.child.start);
+}
+
+class Writer {
+  readonly writers = new Map<string, Set<number>>();
+  readonly #script: string;
+  readonly #parts: string[] = [];
+  #copied = 0;
+
+  constructor(script: string) {
+    this.#script = script;
+  }
+
+  finish(): string {
+    return this.#parts.join('') + this.#script.slice(this.#copied);
+  }
+
+  /** @param line that of the nearest mark around `node` */
+  visit(node: AnyNode, depth: number, line: number): void {
+    if (depth > depthMax) throw new FileError(tooDeep, lineOf(node));
+    refuseUnsupported(node);
+    for (const name of namesWrittenBy(node)) {
+      this.writers.set(name, (this.writers.get(name) ?? new Set<number>()).add(line));
+    }
+    if (node.type === 'ExportNamedDeclaration' || node.type === 'ExportDefaultDeclaration') {
+      this.#insert(node.start, ';');
+      this.#copied = node.declaration?.start ?? node.end;
+    }
+    for (const { field, child } of childrenOf(node)) {
+      const [before, after] = wrapperOf(child, node, field);
+      const childLine = before === '' ? line : lineOf(child);
+      // A call moves the current line into another function, so it is set again afterwards. But brackets would end an
+      // optional chain.
+      const isCall = child.type === 'CallExpression' && !isInChain(child);
+      this.#insert(child.start, isCall ? `${before}(${callResult}=` : before);
+      this.visit(child, depth + 1, childLine);
+      this.#insert(child.end, isCall ? `,${marks}[0]=${childLine},${callResult})${after}` : after);
+    }
+  }
+
+  #insert(at: number, text: string): void {
+    if (text === '') return;
+    this.#parts.push(this.#script.slice(this.#copied, at), text);
+    this.#copied = at;
+  }
+}
+
+/** Whether a `?.` stands at or before this call or field. */
+function isInChain(node: AnyNode): boolean {
+  let link = node;
+  while (link.type === 'CallExpression' || link.type === 'MemberExpression') {
+    if (link.optional) return true;
+    link = link.type === 'CallExpression' ? link.callee : link.object;
+  }
+  return false;
+}
+
+/** @throws FileError for `import`, `async`, and code that is nested too deeply */
+export function instrument({ script, tree }: ParsedFile): InstrumentedFile {
+  const writer = new Writer(script);
+  writer.visit(tree, 0, 1);
+  return {
+    script: writer.finish(),
+    lineCount: script.split('\n').length,
+    writers: writer.writers,
+  };
+}

@@ -1,0 +1,155 @@
+/** Runs strangers' files in QuickJS. Use it only in a worker or in Node, in a thread that somebody can end. */
+import {
+  type CompiledFile,
+  FileError,
+  type FileHost,
+  type FileLife,
+  type FileRuntime,
+  type Sandbox,
+} from '#protocols/shared/contract/sandbox.ts';
+import quickJsBytes from '#quickjs';
+import { Engine, type EngineImage, type Pointer } from './engine.ts';
+import { errorInWords, tooMuchOutput } from './failures.ts';
+import { withFuel } from './fuel.ts';
+import { instrument } from './instrument.ts';
+import { parseFile } from './parse.ts';
+import { prelude, wrapped } from './prelude.ts';
+
+/**
+ * A unit is about one instruction of QuickJS. A life starts with `max`, and each call adds `perCall` up to that. So one
+ * call may do much, but not every call. The host's work for a text from inside costs `perHostCall`.
+ */
+const fuel = { max: 50_000_000, perCall: 2_000_000, perHostCall: 300 } as const;
+/** All texts that leave the sandbox in one call. After a restart, a Raft commits its whole log in one. */
+const outputCharactersMax = 16 * 2 ** 20;
+/** Engines that wait for their next life. Each keeps its memory. */
+const idleMax = 16;
+
+/** A file that is compiled and has not run. */
+interface Template {
+  readonly image: EngineImage;
+  /** The function that serves calls. */
+  readonly serve: Pointer;
+  /** The buffer that `prelude` describes. */
+  readonly shared: Pointer;
+  readonly lineCount: number;
+}
+
+class Life implements FileLife {
+  #engine: Engine | null;
+  readonly #serve: Pointer;
+  readonly #release: (engine: Engine) => void;
+  #marks: Int32Array;
+
+  constructor(engine: Engine, template: Template, seed: number, release: (engine: Engine) => void) {
+    engine.restore(template.image);
+    engine.fuel.value = fuel.max;
+    new Uint32Array(engine.buffer, template.shared, 1)[0] = seed;
+    this.#engine = engine;
+    this.#serve = template.serve;
+    this.#release = release;
+    this.#marks = new Int32Array(engine.buffer, template.shared + 4, template.lineCount + 1);
+  }
+
+  call(text: string, host?: FileHost): string {
+    const engine = this.#engine;
+    if (!engine) throw new Error('this life has ended');
+    let characters = 0;
+    const counted = (output: string): string => {
+      characters += output.length;
+      if (characters > outputCharactersMax) throw new FileError(tooMuchOutput, this.line());
+      return output;
+    };
+    engine.host = (output) => {
+      engine.fuel.value -= fuel.perHostCall;
+      counted(output);
+      return host?.(output);
+    };
+    engine.fuel.value = Math.min(fuel.max, engine.fuel.value + fuel.perCall);
+    this.#marks.fill(0);
+    try {
+      return counted(engine.callWithText(this.#serve, text));
+    } catch (error) {
+      const words = error instanceof FileError ? null : errorInWords(error, engine.fuel.value);
+      this.close();
+      throw words === null ? error : new FileError(words, this.line());
+    }
+  }
+
+  line(): number | null {
+    const line = this.#marks[0] ?? 0;
+    return line >= 1 && line < this.#marks.length ? line : null;
+  }
+
+  lines(): number[] {
+    const lines: number[] = [];
+    for (let line = 1; line < this.#marks.length; line++) if (this.#marks[line]) lines.push(line);
+    return lines;
+  }
+
+  close(): void {
+    if (!this.#engine) return;
+    this.#marks = this.#marks.slice();
+    this.#release(this.#engine);
+    this.#engine = null;
+  }
+}
+
+class QuickJsSandbox implements Sandbox {
+  readonly #module: WebAssembly.Module;
+  readonly #empty: EngineImage;
+  /** A life that nobody closes is collected with its engine, so it leaks nothing. */
+  readonly #idle: Engine[] = [];
+
+  constructor(module: WebAssembly.Module) {
+    this.#module = module;
+    const engine = this.#engine();
+    engine.fuel.value = fuel.max;
+    engine.boot();
+    this.#empty = engine.save();
+    this.#release(engine);
+  }
+
+  compile(source: string, runtime: FileRuntime): CompiledFile {
+    const { script, lineCount, writers } = instrument(parseFile(source));
+    const template = this.#templateOf(wrapped(script, runtime), runtime, lineCount);
+    return {
+      open: (seed) => new Life(this.#engine(), template, seed, this.#release),
+      linesWriting: (name) => [...(writers.get(name) ?? [])],
+    };
+  }
+
+  #templateOf(script: string, runtime: FileRuntime, lineCount: number): Template {
+    const engine = this.#engine();
+    engine.restore(this.#empty);
+    engine.fuel.value = fuel.max;
+    try {
+      const shared = engine.newSharedBuffer(4 * (lineCount + 2));
+      const serve = engine.call(engine.evaluate(prelude), [
+        engine.newHostFunction(),
+        shared.value,
+        engine.evaluate(script),
+        engine.evaluate(`'use strict'; ${runtime.source}`),
+      ]);
+      return { image: engine.save(), serve, shared: shared.start, lineCount };
+    } catch (error) {
+      const words = errorInWords(error, engine.fuel.value);
+      throw words === null ? error : new FileError(words, null);
+    } finally {
+      this.#release(engine);
+    }
+  }
+
+  #engine(): Engine {
+    return this.#idle.pop() ?? new Engine(this.#module);
+  }
+
+  readonly #release = (engine: Engine): void => {
+    if (this.#idle.length < idleMax) this.#idle.push(engine);
+  };
+}
+
+/** Fetches and compiles QuickJS. Call it once in a worker. @throws if the engine does not load */
+export async function loadSandbox(): Promise<Sandbox> {
+  return new QuickJsSandbox(await WebAssembly.compile(withFuel(await quickJsBytes())));
+}

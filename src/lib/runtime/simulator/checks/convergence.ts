@@ -1,0 +1,180 @@
+/** I17: once a core of the cluster is healed for good, it converges within a time limit and stays converged. */
+import type { Violation } from '#protocols/shared/checking/checker.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
+import { SimulatedLoad } from '../load.ts';
+import type { Simulation } from '../simulation.ts';
+import { AnswerCheck } from './answers.ts';
+
+/** Time limit for convergence. All limits are counted in longest election timeouts. */
+const boundTimeouts = 60;
+/**
+ * Time limit to catch up while clients write. The slowest of 3,000 runs took half of it; a liar led every fifth view.
+ */
+const levelTimeouts = 50;
+/** How long it must stay converged: no leader may lose its place without a reason. */
+const stableTimeouts = 4;
+/** How long a core with tangled links must serve its clients. */
+const servedTimeouts = 12;
+const lookEvery = 100;
+
+export class Convergence {
+  /** `null` under load, where an answer takes as long as the requests before it. */
+  readonly answers: AnswerCheck | null;
+  /** With tangled links: from when on it is enough that all requests have their answers; else `null`. */
+  readonly #servedAt: Ticks | null;
+  readonly #simulation: Simulation;
+  readonly #core: readonly number[];
+  #deadline: Ticks;
+  #looksAt: Ticks;
+  /** Members of the leader's configuration at the last look. */
+  #members: ReadonlySet<ReplicaId> = new Set();
+  /** The current leader with its term, and the time since when it leads. */
+  #rest: { readonly leader: string; readonly since: Ticks } | null = null;
+  /** Clients that write until all replicas have caught up; `null`: no load, or all have caught up. */
+  #load: SimulatedLoad | null;
+
+  constructor(simulation: Simulation, heal: Extract<ScriptStep, { type: 'heal' }>) {
+    const { core, writeEvery, isTangled } = heal;
+    this.#simulation = simulation;
+    this.#core = core;
+    this.#load = writeEvery === undefined ? null : new SimulatedLoad(simulation, writeEvery);
+    this.answers = this.#load ? null : new AnswerCheck(simulation, core.length);
+    this.#servedAt = isTangled ? simulation.queue.now + this.#ticks(servedTimeouts) : null;
+    this.#looksAt = simulation.queue.now;
+    this.#deadline = simulation.queue.now + this.#ticks(this.#load ? levelTimeouts : boundTimeouts);
+    this.#planLook();
+  }
+
+  /** `'reached'`, `'waiting'`, or after the time limit the reason why the core has not converged. */
+  look(): 'reached' | 'waiting' | Violation {
+    const { now } = this.#simulation.queue;
+    if (now < this.#looksAt) return 'waiting';
+    this.#looksAt = now + lookEvery;
+    if (this.#load) return this.#getLevel(this.#load);
+    const late = this.answers?.look();
+    if (late) return late;
+    if (this.#servedAt !== null) {
+      const isServed = now >= this.#servedAt && this.#simulation.clients.unanswered() === 0;
+      return isServed ? 'reached' : 'waiting';
+    }
+    const { leader, missing } = this.#look();
+    if (missing !== null) this.#rest = null;
+    else if (this.#rest?.leader !== leader) this.#rest = { leader, since: now };
+    else if (now >= this.#rest.since + this.#ticks(stableTimeouts))
+      return this.#sameState() ?? 'reached';
+    if (now < this.#deadline) return 'waiting';
+    return { id: 'I17', text: missing ?? 'leaders come and go although nothing is wrong' };
+  }
+
+  #ticks(timeouts: number): Ticks {
+    return timeouts * this.#simulation.timing.electionTicksMax;
+  }
+
+  /** Plans regular looks, so that time passes even if nothing else happens. */
+  #planLook(): void {
+    this.#simulation.queue.after(lookEvery, () => {
+      this.#planLook();
+      return false;
+    });
+  }
+
+  /** The phase with load. The phase without load comes after it, with its own time limit. */
+  #getLevel(load: SimulatedLoad): 'waiting' | Violation {
+    const { now } = this.#simulation.queue;
+    const text = this.#straggler(load);
+    if (text !== null) return now < this.#deadline ? 'waiting' : { id: 'I17', text };
+    load.calm();
+    this.#load = null;
+    this.#deadline = now + this.#ticks(boundTimeouts);
+    return 'waiting';
+  }
+
+  #straggler(load: SimulatedLoad): string | null {
+    const summaries = this.#core.map((i) => this.#simulation.summary(i));
+    const up = summaries.filter((summary) => summary !== null);
+    const [furthest] = [...up].sort((a, b) => b.commitIndex - a.commitIndex);
+    if (!furthest || up.length < summaries.length) return 'a machine of the core is down';
+    this.#members = membersOf(furthest);
+    const members = up.filter((_, k) => this.#isMember(this.#core[k] as number));
+    return load.straggler(members.map(({ commitIndex }) => commitIndex));
+  }
+
+  /** The leader, and what is still missing. Replicas outside the leader's configuration do not count. */
+  #look(): { leader: string; missing: string | null } {
+    const { machines, options, liars, idOf } = this.#simulation;
+    const { convergence, protocol } = options.harness;
+    const quorum = protocol.quorum(machines.length, options.world.switches);
+    const all = machines.map((_, i) => this.#simulation.summary(i));
+    const summaries = this.#core.flatMap((i) => all[i] ?? []);
+    const honest = all.filter((_, i) => !liars.has(idOf(i)));
+    const { name: leader, following } =
+      convergence === 'none'
+        ? { name: 'nobody', following: summaries }
+        : mostFollowed(convergence === 'all' ? summaries : honest);
+    const lacks = (missing: string) => ({ leader, missing });
+    if (summaries.length < this.#core.length) return lacks('a machine of the core is down');
+    const first = following.find(({ role }) => role === 'leader') ?? following[0];
+    if (!first) return lacks('there is no leader');
+    this.#members = membersOf(first);
+    const inside = summaries.filter((_, k) => this.#isMember(this.#core[k] as number));
+    const followers = inside.filter((summary) => following.includes(summary));
+    // A lying leader may have left out some replicas; the next view includes them again. An honest leader needs a
+    // quorum. Liars may count towards it, and so does every honest machine, in the core or not.
+    const isLed =
+      convergence !== 'quorum'
+        ? followers.length === inside.length
+        : liars.has(first.leader as ReplicaId) || following.length >= quorum - liars.size;
+    if (!isLed) return lacks('the healthy replicas do not agree on a leader');
+    if (summaries.some(({ assumptionBroken }) => assumptionBroken !== null)) {
+      return lacks('a replica has stopped voting');
+    }
+    // A replica that changed views alone keeps uncommitted proposals until the others change views too.
+    if (followers.some(({ commitIndex, lastIndex }) => commitIndex !== lastIndex)) {
+      return lacks('entries stay uncommitted');
+    }
+    if (new Set(inside.map(({ commitIndex }) => commitIndex)).size > 1) {
+      return lacks('logs stay different');
+    }
+    const unanswered = this.#simulation.clients.unanswered();
+    if (unanswered > 0) return lacks(`${unanswered} requests stay without an answer`);
+    return { leader, missing: null };
+  }
+
+  #isMember(i: number): boolean {
+    return this.#members.has(this.#simulation.idOf(i));
+  }
+
+  #sameState(): Violation | null {
+    const digests = this.#core
+      .filter((i) => this.#isMember(i))
+      .map((i) => this.#simulation.machines[i]?.service?.digest());
+    if (new Set(digests).size <= 1) return null;
+    return { id: 'I14', text: 'equal logs gave different states' };
+  }
+}
+
+function membersOf({ configuration }: ReplicaSummary): Set<ReplicaId> {
+  const { voters, votersOld, learners } = configuration;
+  return new Set([...voters, ...votersOld, ...learners]);
+}
+
+/** The leader and term that most summaries name, and these summaries. */
+function mostFollowed(summaries: readonly (ReplicaSummary | null)[]): {
+  name: string;
+  following: readonly ReplicaSummary[];
+} {
+  const byLeader = new Map<string, ReplicaSummary[]>();
+  for (const summary of summaries) {
+    if (!summary || summary.leader === null) continue;
+    const name = `${summary.leader} in term ${summary.term}`;
+    byLeader.set(name, [...(byLeader.get(name) ?? []), summary]);
+  }
+  let most: { name: string; following: ReplicaSummary[] } = { name: 'nobody', following: [] };
+  for (const [name, following] of byLeader) {
+    if (following.length > most.following.length) most = { name, following };
+  }
+  return most;
+}

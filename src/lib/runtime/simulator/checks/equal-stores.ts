@@ -1,0 +1,69 @@
+/** NCI3, for a protocol with clients and no log: a healed core answers everything, and then its stores become equal. */
+import type { Violation } from '#protocols/shared/checking/checker.ts';
+import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
+import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import { SimulatedLoad } from '../load.ts';
+import type { Simulation } from '../simulation.ts';
+import { AnswerCheck } from './answers.ts';
+
+/** The stores must be equal after so many heartbeats for each seat. */
+const heartbeatsPerSeat = 16;
+/** How long it watches at least, and how long a load lasts, in longest election timeouts. */
+const watchedTimeouts = 12;
+const loadTimeouts = 4;
+const lookEvery = 50;
+
+export class EqualStores {
+  readonly answers: AnswerCheck;
+  readonly #simulation: Simulation;
+  readonly #heal: Extract<ScriptStep, { type: 'heal' }>;
+  readonly #load: SimulatedLoad | null;
+  #looksAt: Ticks = 0;
+  /** The requests at the last look, and since when none has come or waited. */
+  #requests = 0;
+  #quietSince: Ticks;
+  /** When the stores were last equal. A delayed write of a machine outside may make them differ again. */
+  #equalAt: Ticks = 0;
+
+  constructor(simulation: Simulation, heal: Extract<ScriptStep, { type: 'heal' }>) {
+    const { core, writeEvery } = heal;
+    this.#simulation = simulation;
+    this.#heal = heal;
+    this.#quietSince = simulation.queue.now;
+    this.#load = writeEvery === undefined ? null : new SimulatedLoad(simulation, writeEvery);
+    this.answers = new AnswerCheck(simulation, core.length);
+    this.#planLook();
+  }
+
+  /** `'reached'`, `'waiting'`, or what is late. */
+  look(): 'reached' | 'waiting' | Violation {
+    const { queue, clients, timing, machines } = this.#simulation;
+    const { now } = queue;
+    if (now < this.#looksAt) return 'waiting';
+    this.#looksAt = now + lookEvery;
+    const late = this.answers.look();
+    if (late) return late;
+    const timeouts = (now - this.#heal.at) / timing.electionTicksMax;
+    if (timeouts >= loadTimeouts) this.#load?.calm();
+    if (clients.unanswered() > 0 || clients.history.length > this.#requests) this.#quietSince = now;
+    this.#requests = clients.history.length;
+    const digests = this.#heal.core.map((i) => machines[i]?.service?.digest());
+    // Over tangled links, a machine outside may bring the core an old write at any time.
+    if (new Set(digests).size === 1 || this.#heal.isTangled) {
+      this.#equalAt = now;
+      return timeouts >= watchedTimeouts && now > this.#quietSince ? 'reached' : 'waiting';
+    }
+    const heartbeats = heartbeatsPerSeat * machines.length;
+    const since = Math.max(this.#quietSince, this.#equalAt);
+    if (now <= since + heartbeats * timing.heartbeatTicks) return 'waiting';
+    return { id: 'NCI3', text: `the stores still differ after ${heartbeats} quiet heartbeats` };
+  }
+
+  /** Plans regular looks, so that time passes even if nothing else happens. */
+  #planLook(): void {
+    this.#simulation.queue.after(lookEvery, () => {
+      this.#planLook();
+      return false;
+    });
+  }
+}

@@ -1,0 +1,164 @@
+/** Checks the clients' answers against the executed log (I14, I16). */
+import type { Violation } from '#protocols/shared/checking/checker.ts';
+import { wasExecuted } from '#protocols/shared/contract/client.ts';
+import { tellWitness } from '#protocols/shared/checking/linearizability/text.ts';
+import { checkLinearizability } from '#protocols/shared/checking/linearizability/index.ts';
+import type { ClientCall } from '../clients.ts';
+import type { Simulation } from '../simulation.ts';
+import { ShownStoreCheck } from './shown.ts';
+import type { Applied } from './watch.ts';
+
+/** Search steps for one run: a few hundredths of a second. */
+const searchStepsMax = 500_000;
+
+/** An unordered protocol promises no linearizability. A campaign must reach this, like a deep state. */
+export const notLinearizable = 'answers that are not linearizable';
+
+/** A violation, or `open`: the linearizability check gave up. */
+export type HistoryFinding = 'ok' | 'open' | Violation;
+
+/**
+ * Checks that every answer matches the log, that every request has its own log index, and that the history is
+ * linearizable. Only local reads may be stale, but no client may see the state go back.
+ */
+export function judgeHistory(
+  history: readonly ClientCall[],
+  applied: readonly Applied[],
+): HistoryFinding {
+  const executed = history.filter(isExecuted);
+  const current = history.filter(({ served }) => served !== 'local');
+  const wrong =
+    wrongAnswer(
+      executed.filter(({ served }) => served === 'log'),
+      applied,
+    ) ??
+    wrongRead(
+      executed.filter(({ served }) => served !== 'log'),
+      applied,
+    ) ??
+    wentBack(current.filter(isExecuted)) ??
+    wentBackForOne(executed);
+  return wrong ?? judgeOrder(current);
+}
+
+/** The verdict on the answers of a whole simulation. Without a log, only their order can be judged. */
+export function judgeAnswers({ options, clients, watch }: Simulation): HistoryFinding {
+  if (options.harness.protocol.isUnordered) return judgeOrder(clients.history);
+  return judgeHistory(clients.history, watch.applied);
+}
+
+/** An answer that breaks a promise of its protocol. An unordered protocol makes none. */
+export function wrongAnswerIn(simulation: Simulation): Violation | null {
+  const verdict = !simulation.options.harness.protocol.isUnordered && judgeAnswers(simulation);
+  return typeof verdict === 'object' ? verdict : null;
+}
+
+function judgeOrder(history: readonly ClientCall[]): HistoryFinding {
+  const verdict = checkLinearizability(history, { stepsMax: searchStepsMax });
+  if (verdict.verdict === 'ok') return 'ok';
+  if (verdict.verdict === 'unknown') return 'open';
+  return { id: 'I16', text: `no order explains these answers:\n${tellWitness(verdict)}` };
+}
+
+/** Number of local reads that were stale: some client had already seen a newer state when they started. */
+export function staleReads(history: readonly ClientCall[]): number {
+  let stale = 0;
+  inOrder(history.filter(isExecuted), ({ served, index }, known) => {
+    if (served === 'local' && (index ?? 0) < known) stale++;
+    return null;
+  });
+  return stale;
+}
+
+/** Only executed requests have a log index. */
+function isExecuted({ result }: ClientCall): boolean {
+  return result !== null && wasExecuted(result);
+}
+
+function wrongAnswer(
+  executed: readonly ClientCall[],
+  applied: readonly Applied[],
+): Violation | null {
+  const takenBy = new Map<number, ClientCall>();
+  for (const asked of executed) {
+    const { client, seq, command, result } = asked;
+    const index = asked.index ?? 0;
+    const entry = applied[index - 1];
+    const who = `request ${seq} of client ${client}`;
+    if (takenBy.has(index)) return { id: 'I14', text: `${who} shares entry ${index} with another` };
+    takenBy.set(index, asked);
+    // A tentative answer is final even if nobody has committed the entry yet.
+    if (asked.tentative && entry === undefined) continue;
+    if (JSON.stringify(entry?.command) !== JSON.stringify(command)) {
+      return { id: 'I14', text: `${who} was answered for entry ${index}, which differs` };
+    }
+    if (JSON.stringify(entry?.result) !== JSON.stringify(result)) {
+      return { id: 'I16', text: `${who} got another result than entry ${index}` };
+    }
+  }
+  return null;
+}
+
+/** A read must show the store as it was at its index. */
+function wrongRead(reads: readonly ClientCall[], applied: readonly Applied[]): Violation | null {
+  const shown = new ShownStoreCheck(applied);
+  for (const { client, seq, command, index, result } of [...reads].sort(byIndex)) {
+    if (!('key' in command) || !result) continue;
+    if (shown.mayBe(command.key, result.value, index ?? 0)) continue;
+    return { id: 'I16', text: `query ${seq} of client ${client} does not fit entry ${index}` };
+  }
+  return null;
+}
+
+function byIndex(a: ClientCall, b: ClientCall): number {
+  return (a.index ?? 0) - (b.index ?? 0);
+}
+
+/** R36: a request that starts after another's answer has a higher log index. A read must not have a lower one. */
+function wentBack(executed: readonly ClientCall[]): Violation | null {
+  return inOrder(executed, ({ client, seq, served, index }, known) => {
+    const least = served === 'log' ? known + 1 : known;
+    if ((index ?? 0) >= least) return null;
+    const what = served === 'log' ? 'request' : 'query';
+    const text = `${what} ${seq} of client ${client} has index ${index}, but ${known} was known`;
+    return { id: 'I16', text };
+  });
+}
+
+/** R40: the state that one client sees never goes back, whichever replica answers. */
+function wentBackForOne(executed: readonly ClientCall[]): Violation | null {
+  const byClient = new Map<string, ClientCall[]>();
+  for (const asked of executed) {
+    const own = byClient.get(asked.client);
+    if (own) own.push(asked);
+    else byClient.set(asked.client, [asked]);
+  }
+  for (const own of byClient.values()) {
+    const violation = inOrder(own, ({ client, seq, served, index }, known) => {
+      if (served === 'log' || (index ?? 0) >= known) return null;
+      const text = `query ${seq} of client ${client} has index ${index}, but it had seen ${known}`;
+      return { id: 'R40', text };
+    });
+    if (violation) return violation;
+  }
+  return null;
+}
+
+/** Calls `look` with each operation, in call order, and the highest index answered before, until it finds one. */
+function inOrder(
+  executed: readonly ClientCall[],
+  look: (asked: ClientCall, known: number) => Violation | null,
+): Violation | null {
+  const byCall = [...executed].sort((a, b) => a.calledAt - b.calledAt);
+  const byAnswer = [...executed].sort((a, b) => (a.answeredAt ?? 0) - (b.answeredAt ?? 0));
+  let settled = 0;
+  let known = 0;
+  for (const asked of byCall) {
+    for (; (byAnswer[settled]?.answeredAt ?? Infinity) < asked.calledAt; settled++) {
+      known = Math.max(known, byAnswer[settled]?.index ?? 0);
+    }
+    const violation = look(asked, known);
+    if (violation) return violation;
+  }
+  return null;
+}

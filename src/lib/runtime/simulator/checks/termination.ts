@@ -1,0 +1,85 @@
+/**
+ * I17 without a log: once a core is healed for good, it gets inputs, and all its replicas must decide a new instance.
+ * A protocol that flips coins promises this only with probability 1, so no run can prove that it is stuck.
+ */
+import type { Violation } from '#protocols/shared/checking/checker.ts';
+import type { Bit } from '#protocols/shared/contract/instances.ts';
+import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import type { InstancesSummary } from '#protocols/shared/contract/summary.ts';
+import { inject } from '../faults/inject.ts';
+import { Random } from '../random.ts';
+import type { Simulation } from '../simulation.ts';
+
+/** How long the core may stay in the same phases, in longest election timeouts. */
+const boundTimeouts = 60;
+const lookEvery = 20;
+
+export class Termination {
+  readonly #simulation: Simulation;
+  readonly #core: readonly number[];
+  readonly #random: Random;
+  /** The instance that all must decide: nobody had begun it at the healing. */
+  readonly #target: number;
+  /** The highest phase at the healing. The faults may have caused any number of phases. */
+  readonly #phasesBefore: number;
+  #moved = { to: '', at: 0 };
+  #looksAt: Ticks = 0;
+
+  constructor(simulation: Simulation, core: readonly number[]) {
+    this.#simulation = simulation;
+    this.#core = core;
+    this.#random = new Random(simulation.options.world.seed, 'inputs');
+    const open = this.#open();
+    this.#target = Math.max(0, ...open.map(({ instance }) => instance)) + 1;
+    this.#phasesBefore = Math.max(0, ...open.map(({ phase }) => phase));
+    this.#planLook();
+  }
+
+  /** `'reached'`, `'waiting'`, or the reason why the core has not decided. */
+  look(): 'reached' | 'waiting' | Violation {
+    const simulation = this.#simulation;
+    const { queue, timing, options } = simulation;
+    if (queue.now < this.#looksAt) return 'waiting';
+    this.#looksAt = queue.now + lookEvery;
+    const { harness, world } = options;
+    // If the only replica that takes inputs is faulty, no instance needs to begin.
+    if (harness.protocol.instances?.inputs === 'first' && !this.#core.includes(0)) return 'reached';
+    const isDone = (i: number) => (simulation.summary(i)?.commitIndex ?? 0) >= this.#target;
+    if (this.#core.every(isDone)) return 'reached';
+    this.#giveInputs();
+    const open = this.#open();
+    const phasesMax = harness.phasesMax?.(world.nodes, world.switches) ?? Infinity;
+    if (open.some(({ phase }) => phase > this.#phasesBefore + phasesMax)) {
+      const text = `unlucky or stuck: no decision in ${phasesMax} phases, which chance explains once in 10^9 runs`;
+      return { id: 'I17', text };
+    }
+    const to = open.map(({ instance, phase }) => `instance ${instance} phase ${phase}`).join(', ');
+    if (to !== this.#moved.to) this.#moved = { to, at: queue.now };
+    const isStuck = queue.now >= this.#moved.at + boundTimeouts * timing.electionTicksMax;
+    return isStuck ? { id: 'I17', text: `stuck: the healthy replicas stay in ${to}` } : 'waiting';
+  }
+
+  #open(): InstancesSummary['open'][] {
+    return this.#core.flatMap((i) => this.#simulation.summary(i)?.instances?.open ?? []);
+  }
+
+  /** Machines outside the core get inputs too, so that they can interfere. */
+  #giveInputs(): void {
+    const simulation = this.#simulation;
+    simulation.machines.forEach(({ paused }, machine) => {
+      const open = simulation.summary(machine)?.instances?.open;
+      if (open?.wantsToss) inject(simulation, { type: 'toss', at: simulation.queue.now, machine });
+      if (paused || !open?.wantsInput || open.instance > this.#target) return;
+      const value = this.#random.between(0, 1) as Bit;
+      inject(simulation, { type: 'propose', at: simulation.queue.now, machine, value });
+    });
+  }
+
+  /** Plans regular looks, so that time passes even if nothing else happens. */
+  #planLook(): void {
+    this.#simulation.queue.after(lookEvery, () => {
+      this.#planLook();
+      return false;
+    });
+  }
+}

@@ -1,0 +1,221 @@
+/** Ends the faults of a run and heals a core, to test liveness (I17, F26). */
+import { trueClock } from '#protocols/shared/contract/device-clock.ts';
+import { majority } from '#protocols/shared/contract/quorum.ts';
+import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import type { ScriptStep, ScriptWorld } from '#protocols/shared/checking/schedule.ts';
+import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
+import type { Chaos } from './chaos.ts';
+import type { Tactic } from './tactics/strategy.ts';
+import { Random } from '../random.ts';
+
+/** Produces the steps of a run. */
+export interface Source {
+  /** Time of the next step; `Infinity` for none. */
+  readonly next: Ticks;
+  /** `null`: the step would have no effect. */
+  nextStep(): ScriptStep | null;
+  /** Called after the requested number of events. Returns whether the run continues with another phase. */
+  endStorm(now: Ticks): boolean;
+}
+
+/**
+ * The state of the machines outside the healed core:
+ *
+ * - `away`: down or cut off.
+ * - `meddling`: some can still send to the core or receive from it. Not both, because such a machine might lead the
+ *   core. A protocol needs R23 to R26 to tolerate this.
+ * - `crashed`: as many as tolerated are down, and all others are the core. Consecutive seeds try every combination
+ *   (CI10).
+ */
+export type Outsiders = 'away' | 'meddling' | 'crashed';
+
+/** Number of possible states: down, cut off, can only send, can only receive. */
+const kindsOfExclusion: Readonly<Record<Outsiders, number>> = { crashed: 1, away: 2, meddling: 4 };
+
+export interface HealingOptions {
+  readonly outsiders: Outsiders;
+  /** Number of machines that may stay outside the core. */
+  readonly faultsMax: number;
+  /** Whether all replicas or only a quorum must follow one leader. */
+  readonly convergence: AnyHarness['convergence'];
+  /** They are never in the core, and may go on lying. */
+  readonly liars: readonly number[];
+  /** Whether clients go on writing after the healing. */
+  readonly isBusy: boolean;
+  /** With `tangle`, each link of an outsider is cut or not by itself, whatever `outsiders` says. */
+  readonly tactics: readonly Tactic[];
+}
+
+/**
+ * Times of requests after the healing. A request may be answered while one replica is still changing views alone; then
+ * only the next request brings the cluster together.
+ */
+const writesAfter = [1, 5_000, 10_000, 15_000, 20_000, 25_000];
+/** With tangled links, only the answers to these writes show whether the core serves. */
+const tangledWritesAfter = [1, 1_000, 2_000, 3_000, 4_000, 5_000, 6_000];
+
+/** A busy room writes 25 times a second. */
+const writeEvery = 40;
+
+/** First the faults of a seed, then a healed core. The other machines stay down or cut off, and requests soon end. */
+export class Healing implements Source {
+  readonly #storm: Chaos;
+  readonly #random: Random;
+  readonly #nodes: number;
+  readonly #seed: number;
+  readonly #clients: number;
+  readonly #options: HealingOptions;
+  #healAt: Ticks;
+  #after: ScriptStep[] | null = null;
+
+  constructor(storm: Chaos, { seed, nodes, clients }: ScriptWorld, options: HealingOptions) {
+    this.#storm = storm;
+    this.#nodes = nodes;
+    this.#seed = seed;
+    this.#clients = clients;
+    this.#options = options;
+    this.#random = new Random(seed, 'healing');
+    this.#healAt = this.#random.between(2_000, 15_000);
+  }
+
+  get next(): Ticks {
+    if (this.#after) return this.#after[0]?.at ?? Infinity;
+    return Math.min(this.#storm.next, this.#healAt);
+  }
+
+  nextStep(): ScriptStep | null {
+    if (this.#after) return this.#after.shift() ?? null;
+    if (this.#storm.next < this.#healAt) return this.#storm.nextStep();
+    this.#after = this.#draw();
+    return null;
+  }
+
+  endStorm(now: Ticks): boolean {
+    // Events of this tick have run already. In a script, its steps would come before them.
+    if (!this.#after) this.#healAt = Math.min(this.#healAt, now + 1);
+    return true;
+  }
+
+  #draw(): ScriptStep[] {
+    const at = this.#healAt;
+    const { liars, isBusy, tactics, convergence } = this.#options;
+    const isTangled = tactics.includes('tangle');
+    const all = Array.from({ length: this.#nodes }, (_, i) => i);
+    const core = this.#drawCore(all);
+    const outside = all.filter((i) => !core.includes(i) && !liars.includes(i));
+    // A client shares the clock of its machine. With a slow one it would hardly ask again, wherever that machine is.
+    const clocks = (tactics.includes('clocks') ? all : []).map((machine): ScriptStep => ({
+      type: 'clock',
+      at,
+      machine,
+      clock: trueClock,
+    }));
+    if (isTangled) {
+      const cuts = outside.flatMap((machine) => this.#tangle(machine, all));
+      return [
+        ...clocks,
+        ...cuts,
+        { type: 'heal', at, core, isTangled },
+        ...this.#writes(tangledWritesAfter),
+      ];
+    }
+    const steps = [...clocks, ...outside.map((machine) => this.#exclude(machine, core))];
+    for (const machine of tactics.includes('babble') ? outside : []) {
+      steps.push({
+        type: 'drift',
+        at,
+        machine,
+        millionths: this.#random.between(1, 4) * 1_000_000,
+      });
+    }
+    for (let client = 0; client < this.#clients && tactics.includes('desert'); client++) {
+      steps.push({ type: 'vanish', at, client });
+    }
+    if (isBusy) return [...steps, { type: 'heal', at, core, writeEvery }];
+    const writes = convergence === 'quorum' ? this.#writes(writesAfter) : [];
+    return [...steps, { type: 'heal', at, core }, ...writes];
+  }
+
+  #drawCore(all: readonly number[]): number[] {
+    const { outsiders, faultsMax, liars, isBusy, tactics } = this.#options;
+    const isSmallest = tactics.includes('tangle') || tactics.includes('babble');
+    const random = this.#random;
+    const { lost } = this.#storm;
+    const whole = random.shuffle(all.filter((i) => !lost.has(i) && !liars.includes(i)));
+    const least = Math.min(whole.length, this.#nodes - (isBusy ? 0 : faultsMax));
+    const core =
+      outsiders === 'crashed'
+        ? without(whole, faultsMax - liars.length, this.#seed)
+        : whole.slice(0, isSmallest ? least : random.between(least, whole.length));
+    for (const voters of this.#storm.voterSets) completeMajority(core, voters, whole);
+    return core.sort((a, b) => a - b);
+  }
+
+  /** The clients take turns to write, so many ticks after the healing. */
+  #writes(after: readonly Ticks[]): ScriptStep[] {
+    const command = { op: 'put', key: 'healed', value: 'yes' } as const;
+    return after.map((ticks, i) => {
+      return { type: 'request', at: this.#healAt + ticks, client: i % this.#clients, command };
+    });
+  }
+
+  /** Steps that leave `machine` running, with each of its links whole, cut, or cut in one direction. */
+  #tangle(machine: number, all: readonly number[]): ScriptStep[] {
+    const at = this.#healAt;
+    const random = this.#random;
+    const others = all.filter((other) => other !== machine);
+    const cuts = others.flatMap((other): ScriptStep[] => {
+      if (random.chance(450)) return [];
+      const [from, to] = random.shuffle([machine, other]) as [number, number];
+      return [{ type: 'cut', at, from: [from], to: [to], bothWays: random.chance(600) }];
+    });
+    return [
+      { type: 'restart', at, machine },
+      { type: 'mend', at, from: [machine], to: others },
+      ...cuts,
+    ];
+  }
+
+  /** The step that keeps `machine` out of the core for good. */
+  #exclude(machine: number, core: readonly number[]): ScriptStep {
+    const random = this.#random;
+    const at = this.#healAt;
+    const kind = random.between(0, kindsOfExclusion[this.#options.outsiders] - 1);
+    const [from, to] = kind === 3 ? [[...core], [machine]] : [[machine], [...core]];
+    if (kind === 0) return { type: 'crash', at, machine, write: 'lost' };
+    return { type: 'cut', at, from, to, bothWays: kind === 1 };
+  }
+}
+
+/** `machines` without `count` of them: the `turn`-th choice, whatever the order of `machines`. */
+function without(machines: readonly number[], count: number, turn: number): number[] {
+  const choices = subsetsOf(
+    [...machines].sort((a, b) => a - b),
+    count,
+  );
+  const gone = choices[turn % choices.length] ?? [];
+  return machines.filter((i) => !gone.includes(i));
+}
+
+/** Every set of `count` of `machines`. */
+export function subsetsOf(machines: readonly number[], count: number): number[][] {
+  if (count <= 0) return [[]];
+  return machines.flatMap((first, i) =>
+    subsetsOf(machines.slice(i + 1), count - 1).map((rest) => [first, ...rest]),
+  );
+}
+
+/** Adds `voters` to `core`, in the order of `whole`, until it has a majority of them. */
+function completeMajority(
+  core: number[],
+  voters: readonly number[],
+  whole: readonly number[],
+): void {
+  let missing = majority(voters.length) - voters.filter((i) => core.includes(i)).length;
+  for (const machine of whole) {
+    if (missing <= 0) return;
+    if (core.includes(machine) || !voters.includes(machine)) continue;
+    core.push(machine);
+    missing--;
+  }
+}

@@ -1,0 +1,118 @@
+/** The lying machines and their behaviours, which survive restarts. */
+import { byzantine, type LieTold } from '#protocols/shared/byzantine/liar.ts';
+import type { Behaviour, LiarContext } from '#protocols/shared/checking/behaviour.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Effect, Event, Replica } from '#protocols/shared/contract/replica.ts';
+import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
+import type { WorkMeter } from '../scripts/meter.ts';
+
+type AnyReplica = Replica<unknown, unknown, unknown>;
+type Tools = Omit<LiarContext<unknown, unknown, unknown>, 'state'>;
+
+/** Gets each lie of `self`, with the id of its kind. */
+export type Lied = (self: ReplicaId, what: string, lie: LieTold<unknown, unknown>) => void;
+
+interface Life {
+  readonly honest: AnyReplica;
+  readonly tools: Tools;
+  /** The honest replica, wrapped once for each lie. */
+  current: AnyReplica;
+}
+
+/** One message or reply for one receiver. */
+interface Delivery {
+  readonly to: string;
+  readonly content: unknown;
+}
+
+function deliveriesOf(effects: LieTold<unknown, unknown>['sent']): Delivery[] {
+  return effects.flatMap((effect): Delivery[] =>
+    effect.type === 'send'
+      ? effect.to.map((to) => ({ to, content: effect.message }))
+      : [{ to: effect.to, content: effect.reply }],
+  );
+}
+
+/** How many messages a lie changed, added or withheld. One that it only passed on in a new effect does not count. */
+function changesIn({ instead, sent, heard }: LieTold<unknown, unknown>): number {
+  const withheld = deliveriesOf(instead);
+  let added = 0;
+  for (const { to, content } of deliveriesOf(sent)) {
+    const same = withheld.findIndex((due) => due.to === to && due.content === content);
+    if (same === -1) added++;
+    else withheld.splice(same, 1);
+  }
+  return Math.max(withheld.length, added) + heard.length;
+}
+
+export class Liars {
+  /** For each behaviour that had an effect: how many messages it changed, added or withheld, counted per receiver. */
+  readonly lies: Record<string, number> = {};
+  readonly #harness: AnyHarness;
+  readonly #told = new Map<ReplicaId, Behaviour[]>();
+  readonly #lives = new Map<ReplicaId, Life>();
+  readonly #lied: Lied | undefined;
+  readonly #meter: WorkMeter | null;
+
+  constructor(harness: AnyHarness, lied?: Lied, meter: WorkMeter | null = null) {
+    this.#meter = meter;
+    this.#lied = lied;
+    this.#harness = harness;
+  }
+
+  /** Whether it has ever lied. If so, its messages and its state prove nothing. */
+  has(id: ReplicaId): boolean {
+    return this.#told.has(id);
+  }
+
+  /** The ways in which it lies now. */
+  of(id: ReplicaId): readonly Behaviour[] {
+    return [...(this.#told.get(id) ?? [])];
+  }
+
+  get size(): number {
+    return this.#told.size;
+  }
+
+  /** Adds a lie; `null` ends all lies. A behaviour that is not on the protocol's menu has no effect. */
+  turn(id: ReplicaId, behaviour: Behaviour | null): void {
+    const behaviours = this.#told.get(id) ?? [];
+    this.#told.set(id, behaviours);
+    if (behaviour) behaviours.push(behaviour);
+    else behaviours.length = 0;
+    const life = this.#lives.get(id);
+    if (!life) return;
+    if (behaviour) this.#wrap(life, behaviour);
+    else life.current = life.honest;
+  }
+
+  /** Wraps a replica so that it can start to lie while it runs. */
+  over(honest: AnyReplica, tools: Tools): AnyReplica {
+    const life: Life = { honest, tools, current: honest };
+    this.#lives.set(tools.self, life);
+    for (const behaviour of this.#told.get(tools.self) ?? []) this.#wrap(life, behaviour);
+    return {
+      state: honest.state,
+      step: (event: Event<unknown>): readonly Effect<unknown, unknown>[] =>
+        life.current.step(event),
+    };
+  }
+
+  #wrap(life: Life, behaviour: Behaviour): void {
+    const { behaviours, protocol } = this.#harness;
+    const kind = behaviours.find(({ id }) => id === behaviour.what);
+    if (!kind) return;
+    const liar = byzantine(life.current, {
+      kind,
+      behaviour,
+      context: life.tools,
+      viewOf: (state) => protocol.summarize(state).term,
+      tell: (lie) => {
+        this.#lied?.(life.tools.self, kind.id, lie);
+        const changes = changesIn(lie);
+        if (changes > 0) this.lies[kind.id] = (this.lies[kind.id] ?? 0) + changes;
+      },
+    });
+    life.current = this.#meter?.overLie(liar) ?? liar;
+  }
+}

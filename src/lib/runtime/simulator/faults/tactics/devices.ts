@@ -1,0 +1,44 @@
+/** What people do to their own devices: they set clocks and disks (CK1, DK1). */
+import type { ScriptAction } from '#protocols/shared/checking/schedule.ts';
+import { clockOffsetsMs, clockRates, trueClock } from '#protocols/shared/contract/device-clock.ts';
+import { lyingDisk, slowDisk } from '#protocols/shared/contract/disk-fault.ts';
+import type { Hunter } from './hunter.ts';
+
+/** Again and again, one machine gets a setting, and loses it some timeouts later. */
+function setAndReset(
+  hunter: Hunter,
+  draw: (machine: number) => readonly [set: ScriptAction, reset: ScriptAction],
+): void {
+  const { random, timeout, timetable, machines } = hunter;
+  const lasts = random.pick([1, 4]) * timeout;
+  hunter.repeat(random.pick([2, 8]) * timeout, (at) => {
+    const [set, reset] = draw(random.pick(machines));
+    timetable.add({ ...set, at });
+    timetable.add({ ...reset, at: at + 1 + random.exponential(lasts) });
+    return at;
+  });
+}
+
+/** Any rate and any offset. Without consensus, the offset decides which write wins. */
+export function clocks(hunter: Hunter): void {
+  const { random } = hunter;
+  setAndReset(hunter, (machine) => {
+    const clock = { rate: random.pick(clockRates), offsetMs: random.pick(clockOffsetsMs) };
+    return [
+      { type: 'clock', machine, clock },
+      { type: 'clock', machine, clock: trueClock },
+    ];
+  });
+}
+
+/** Slow and lying disks. `run.ts` lets a crash lose acknowledged writes only where the protocol tolerates that (DK3). */
+export function disks(hunter: Hunter): void {
+  const { random, timeout } = hunter;
+  setAndReset(hunter, (machine) => {
+    const disk = random.chance(500) ? lyingDisk : slowDisk(random.between(1, timeout));
+    return [
+      { type: 'disk', machine, disk },
+      { type: 'disk', machine, disk: null },
+    ];
+  });
+}

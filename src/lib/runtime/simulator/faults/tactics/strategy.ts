@@ -1,0 +1,186 @@
+/** Which tactics a run uses, and how they change its swarm. */
+import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
+import type { ScriptWorld } from '#protocols/shared/checking/schedule.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { calmNetwork } from '../../network.ts';
+import { Random } from '../../random.ts';
+import { troubles, withoutTroubles, type Swarm } from '../swarm.ts';
+
+/**
+ * How many of 1,000 runs with freely drawn tactics use each. `start.ts` lists those that act during the run. The
+ * others change the swarm or the healing:
+ *
+ * - `quiet`: the network is fast and loses nothing, and three of four blind faults are off
+ * - `reshuffle`: people transfer leadership and change the voters several times in each election timeout
+ * - `babble`: the machines outside the healed core have fast clocks, so they ask for elections all the time
+ * - `desert`: all clients vanish at the healing, so no request makes the cluster finish its work
+ */
+const shares = {
+  quiet: 700,
+  reshuffle: 300,
+  coup: 450,
+  sentry: 400,
+  lease: 200,
+  echo: 300,
+  aim: 300,
+  mimic: 400,
+  visit: 400,
+  versatile: 500,
+  churn: 300,
+  blackout: 100,
+  ambush: 500,
+  sieve: 450,
+  haste: 350,
+  lag: 300,
+  witness: 350,
+  exile: 200,
+  tangle: 250,
+  babble: 350,
+  desert: 350,
+} as const;
+/** Each is in half of the runs of an unordered protocol. Other protocols get them only by name. */
+const forStamps = ['clocks', 'disks', 'collide'] as const;
+
+export type Tactic = keyof typeof shares | (typeof forStamps)[number];
+const withShares = Object.keys(shares) as (keyof typeof shares)[];
+export const tacticNames: readonly Tactic[] = [...withShares, ...forStamps];
+
+/** Tactics that find much more together than each does alone. Each combination also has `quiet`. */
+const combinations: readonly (readonly Tactic[])[] = [
+  // A deposed leader gets old answers while it is asked to read.
+  ['coup', 'sentry', 'aim'],
+  // After the healing, no request helps the cluster on, and an outsider disturbs it.
+  ['sieve', 'desert', 'babble'],
+  // Any links of a minority are cut, for good.
+  ['tangle', 'desert'],
+  // Phases end at some replicas only, and terms change quickly.
+  ['sieve', 'haste', 'ambush'],
+  // Logs differ in many ways, and old answers come back.
+  ['churn', 'visit'],
+  ['churn', 'visit', 'mimic'],
+  // Elections are interrupted in every phase.
+  ['blackout', 'visit', 'mimic'],
+  // One replica prepares or locks alone, then another.
+  ['witness'],
+  ['witness', 'haste'],
+  // A replica falls behind the snapshots of the others.
+  ['exile', 'mimic'],
+];
+
+/** Of 1,000 runs, how many have only blind faults; and how many of the others use a combination. */
+const blindPerMille = 150;
+const combinedPerMille = 650;
+
+/** What decides which tactics a run can use. */
+interface Run {
+  readonly harness: AnyHarness;
+  readonly switches: readonly string[];
+  /** Whether it ends with a healing. */
+  readonly isHealed: boolean;
+}
+
+export function drawTactics(seed: number, run: Run): Tactic[] {
+  const random = new Random(seed, 'stamps');
+  const more = run.harness.protocol.isUnordered ? forStamps.filter(() => random.chance(500)) : [];
+  return [...drawByShares(seed, run), ...more];
+}
+
+function drawByShares(seed: number, run: Run): Tactic[] {
+  const random = new Random(seed, 'tactics');
+  const draw = (tactic: keyof typeof shares) => random.chance(shares[tactic]);
+  if (random.chance(blindPerMille)) return [];
+  const useful = combinations.filter((tactics) => tactics.every((tactic) => isUseful(tactic, run)));
+  if (useful.length === 0 || !random.chance(combinedPerMille))
+    return usable(withShares.filter(draw), run);
+  return usable(['quiet', ...random.pick(useful), ...(['versatile'] as const).filter(draw)], run);
+}
+
+/** Those of `tactics` that have an effect in this run, and keep the assumptions of the protocol. */
+export function usable(tactics: readonly Tactic[], run: Run): Tactic[] {
+  const useful = tactics.filter((tactic) => isUseful(tactic, run));
+  // A timer that expires early is a fast clock, which a lease does not tolerate.
+  const hurried: readonly Tactic[] = ['haste', 'churn', 'babble', 'clocks'];
+  return useful.includes('lease') ? useful.filter((tactic) => !hurried.includes(tactic)) : useful;
+}
+
+function isUseful(tactic: Tactic, { harness, switches, isHealed }: Run): boolean {
+  const { protocol, timing, proposals, behaviours } = harness;
+  if (tactic === 'versatile') return behaviours.length > 0;
+  if (timing === 'synchronous') return tactic === 'lag' || tactic === 'quiet';
+  switch (tactic) {
+    case 'sentry':
+      return protocol.reads(switches).length > 0;
+    case 'lease':
+      return protocol.reads(switches).includes('lease');
+    case 'witness':
+      return protocol.signed && proposals.length > 0;
+    case 'haste':
+    case 'churn':
+      // Timeouts that double after each early expiry would grow far beyond the length of the run.
+      return !(isHealed && harness.backsOff);
+    case 'visit':
+    case 'collide':
+      return !protocol.instances;
+    case 'babble':
+    case 'desert':
+      return isHealed && !protocol.instances;
+    default:
+      return true;
+  }
+}
+
+export function withTactics(drawn: Swarm, tactics: readonly Tactic[]): Swarm {
+  let swarm = drawn;
+  if (tactics.includes('quiet')) swarm = quiet(swarm);
+  if (tactics.includes('reshuffle')) swarm = reshuffled(swarm);
+  // These runs spend their events on elections and votes, not on clients.
+  if (tactics.includes('visit') || tactics.includes('witness')) {
+    swarm = { ...swarm, requestEvery: 150 + swarm.requestEvery };
+  }
+  if (tactics.includes('exile')) swarm = withManySnapshots(swarm);
+  if (tactics.includes('lease')) swarm = withoutTroubles(withoutTroubles(swarm, 'drift'), 'jump');
+  return swarm;
+}
+
+/** One more client for each machine, if the tactics need them. The workload does not use these. */
+export function withSentries(world: ScriptWorld, tactics: readonly Tactic[]): ScriptWorld {
+  const hasSentries = tactics.some((tactic) => ['sentry', 'lease', 'visit'].includes(tactic));
+  return hasSentries
+    ? { ...world, clients: Math.min(limits.votersMax, world.clients + world.nodes) }
+    : world;
+}
+
+function quiet(swarm: Swarm): Swarm {
+  const random = new Random(swarm.world.seed, 'quiet');
+  const { world, ...left } = troubles
+    .filter(() => random.chance(750))
+    .reduce(withoutTroubles, swarm);
+  // Without random delays, a failing run can be shrunk much further.
+  const delayMean = random.pick([0, 0, 4]);
+  return {
+    ...left,
+    world: {
+      ...world,
+      newcomers: left.rates.membership.every === 0 ? 0 : world.newcomers,
+      // A tactic that acts one tick after a message was sent must still find it on its way.
+      network: { ...calmNetwork, delayMin: random.between(2, 5), delayMean },
+      disk: { ...world.disk, delayMean: Math.min(delayMean, world.disk.delayMean) },
+      hasSteadyTimers: true,
+      clientRepeatPerMille: delayMean === 0 ? 0 : world.clientRepeatPerMille,
+    },
+  };
+}
+
+function reshuffled(swarm: Swarm): Swarm {
+  const random = new Random(swarm.world.seed, 'reshuffle');
+  const often = () => ({ every: random.pick([0, 30, 100, 400]), lasts: 0 });
+  const rates = { ...swarm.rates, transfer: often(), membership: often() };
+  const newcomers = rates.membership.every === 0 ? 0 : swarm.world.newcomers;
+  return { ...swarm, rates, world: { ...swarm.world, newcomers } };
+}
+
+function withManySnapshots({ world, ...swarm }: Swarm): Swarm {
+  const random = new Random(world.seed, 'snapshots');
+  const snapshots = { every: random.between(2, 4), kept: random.between(0, 2) };
+  return { ...swarm, world: { ...world, snapshots }, requestEvery: random.between(20, 80) };
+}

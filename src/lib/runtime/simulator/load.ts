@@ -1,0 +1,78 @@
+/** Clients that go on writing after the healing. No replica may fall behind, and no client may wait for ever (I17). */
+import type { ClientId } from '#protocols/shared/contract/ids.ts';
+import { wasExecuted, type Result } from '#protocols/shared/contract/client.ts';
+import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import type { Simulation } from './simulation.ts';
+
+/** A replica keeps up if it has everything that was committed this long ago. */
+const lagTicks = 1_000;
+/** Interval of writes after all have caught up. Without any, a cluster in two views would never come together. */
+const restEvery = 5_000;
+
+export class SimulatedLoad {
+  readonly #simulation: Simulation;
+  #every: Ticks;
+  #writes = 0;
+  readonly #begun: Ticks;
+  /** Index in the clients' history where this load began. */
+  readonly #first: number;
+  /** The highest commit index at each look. */
+  readonly #heights: { readonly at: Ticks; readonly height: number }[] = [];
+
+  constructor(simulation: Simulation, every: Ticks) {
+    this.#simulation = simulation;
+    this.#every = every;
+    this.#begun = simulation.queue.now;
+    this.#first = simulation.clients.history.length;
+    this.#planNext();
+  }
+
+  /** From now on, clients write only sometimes. */
+  calm(): void {
+    this.#every = restEvery;
+  }
+
+  /** Describes replicas (by their commit indices `commits`) or clients that do not keep up; `null`: all do. */
+  straggler(commits: readonly number[]): string | null {
+    const { now } = this.#simulation.queue;
+    this.#heights.push({ at: now, height: Math.max(...commits) });
+    while ((this.#heights[1]?.at ?? now) <= now - lagTicks) this.#heights.shift();
+    const [{ at, height }] = this.#heights as [{ at: Ticks; height: number }];
+    if (at < this.#begun + lagTicks) return 'the load has only begun';
+    const behind = commits.filter((commit) => commit < height).length;
+    if (behind > 0) {
+      const stay = behind === 1 ? 'replica stays' : 'replicas stay';
+      return `${behind} ${stay} behind while clients write`;
+    }
+    return this.#unserved();
+  }
+
+  /** Describes a client without an answer, or whose last answer is a refusal. */
+  #unserved(): string | null {
+    const { clients } = this.#simulation;
+    const heard = new Map<ClientId, Result>();
+    for (const asked of clients.history.slice(this.#first)) {
+      if (asked.result) heard.set(asked.client, asked.result);
+    }
+    for (const client of clients.present()) {
+      const result = heard.get(client);
+      if (!result) return `client ${client} gets no answer`;
+      if (!wasExecuted(result)) return `client ${client} is refused for ever`;
+    }
+    return null;
+  }
+
+  #planNext(): void {
+    this.#simulation.queue.after(this.#every, () => {
+      this.#write();
+      this.#planNext();
+      return true;
+    });
+  }
+
+  #write(): void {
+    const { clients, texts } = this.#simulation;
+    const client = this.#writes++ % clients.present().length;
+    if (clients.mayAsk(client)) clients.ask(client, texts.long());
+  }
+}

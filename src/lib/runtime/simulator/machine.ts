@@ -1,0 +1,282 @@
+/** One machine: a disk and a clock that survive crashes, and while it is up, a replica in its host. */
+import { trueClock, type ClockSetting } from '#protocols/shared/contract/device-clock.ts';
+import type { DiskFault } from '#protocols/shared/contract/disk-fault.ts';
+import type { MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Relevance } from '#protocols/shared/contract/protocol.ts';
+import type { DurableState, Replica, Ticks } from '#protocols/shared/contract/replica.ts';
+import type { Signed, SignatureStatus } from '#protocols/shared/kit/signatures/signed.ts';
+import { Service } from '#protocols/shared/contract/service.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { Timing } from '#protocols/shared/contract/timing.ts';
+import type { Arrival, Outgoing } from '#runtime/host/environment.ts';
+import { answering } from '#runtime/host/crypto/asking.ts';
+import type { Unstored } from '#runtime/host/disk-cache.ts';
+import { FaultyStorage } from '#runtime/host/faulty-storage.ts';
+import { Host } from '#runtime/host/host.ts';
+import { Intake } from '#runtime/host/intake.ts';
+import type { Signer, Verifier } from '#runtime/host/crypto/signer.ts';
+import { inKeyOrder } from '#runtime/host/storage.ts';
+import type { RunningTimer } from '#runtime/host/timers.ts';
+import type { TraceEvent } from '#runtime/host/trace.ts';
+import type { SimulatedDisk, WriteFate } from './disk.ts';
+import { SimulatorEnvironment } from './environment.ts';
+import type { EventQueue } from './queue.ts';
+import type { Random } from './random.ts';
+import { standsStill, type SkewedClock } from './clock.ts';
+
+export interface MachineContext {
+  readonly self: ReplicaId;
+  /** All machines, including newcomers. */
+  readonly roster: readonly ReplicaId[];
+  readonly cluster: string;
+  /** How often it had started before this world began. */
+  readonly lives: number;
+  readonly timing: Timing;
+  readonly queue: EventQueue;
+  readonly clock: SkewedClock;
+  readonly disk: SimulatedDisk;
+  /** For the timers, and for the flips. */
+  readonly random: Pick<Random, 'next'>;
+  readonly flips: Random;
+  /** Creates a new replica with `service`. */
+  readonly create: (service: Service) => Replica<unknown, unknown, unknown>;
+  readonly summarize: (state: Readonly<unknown>) => ReplicaSummary;
+  readonly send: (outgoing: Outgoing<unknown>) => void;
+  readonly trace: ((event: TraceEvent<unknown, unknown>) => void) | null;
+  /** `null` in a protocol without signatures. */
+  readonly keys: { readonly signer: Signer; readonly verifier: Verifier } | null;
+  /** A message of a member was dropped. */
+  readonly refused: (from: MemberId, why: string) => void;
+  /** Whether a message can still affect its replica in this state. */
+  readonly relevanceOf: (state: Readonly<unknown>, message: unknown) => Relevance;
+  /** Gets every statement that this machine signed or accepted, and once more if its share was found to be false. */
+  readonly hears: ((statement: Signed, standing: SignatureStatus | 'falseShare') => void) | null;
+  /** A crash has lost this many writes that its disk had acknowledged. */
+  readonly onLoss: (writes: number) => void;
+  /** It crashes or is paused; it starts or wakes. */
+  readonly onAway: () => void;
+  readonly onBack: () => void;
+}
+
+interface Life {
+  readonly host: Host<unknown, unknown, unknown>;
+  readonly intake: Intake<unknown>;
+  readonly environment: SimulatorEnvironment;
+  readonly replica: Replica<unknown, unknown, unknown>;
+  readonly service: Service;
+  readonly storage: FaultyStorage;
+}
+
+export class SimulatedMachine {
+  readonly self: ReplicaId;
+  /** Its disk is lost, and with it its identity. */
+  lost = false;
+  paused = false;
+  /** Its lying disk has lost writes, so it counts as faulty from then on (DK3). */
+  hasLostWrites = false;
+  /** The values of its next flips, as a script has fixed them. */
+  fixedFlips: number[] = [];
+  /** As last set by `drift`. It stays readable while the clock is stopped. */
+  driftMillionths = 0;
+  /** Called at each start, when {@link service} is new and the replica has not taken a step. */
+  onStart: (() => void) | null = null;
+  readonly #context: MachineContext;
+  #life: Life | null = null;
+  #lives: number;
+  #lateTicks: Ticks = 0;
+  #deviceClock = trueClock;
+  #diskFault: DiskFault = null;
+  /** What its last crash has lost. */
+  #lostAtCrash: Unstored | null = null;
+
+  constructor(context: MachineContext) {
+    this.self = context.self;
+    this.#context = context;
+    this.#lives = context.lives;
+  }
+
+  get isUp(): boolean {
+    return this.#life !== null;
+  }
+
+  /** The state of its replica, if it is up. */
+  get state(): unknown {
+    return this.#life?.replica.state ?? null;
+  }
+
+  get service(): Service | null {
+    return this.#life?.service ?? null;
+  }
+
+  start(): void {
+    if (this.#life || this.lost) return;
+    this.#context.onBack();
+    const { self, roster, cluster, timing, disk, create, keys, refused, relevanceOf, hears } =
+      this.#context;
+    const service = new Service();
+    const replica = create(service);
+    const flip = () => this.fixedFlips.shift() ?? this.#context.flips.next();
+    const storage = this.#storageOf(replica);
+    const environment = new SimulatorEnvironment(
+      { ...this.#context, storage, flip, lateness: () => this.#lateTicks },
+      () => host.alarm(),
+    );
+    const stallTicks = timing.electionTicksMin;
+    const incarnation = ++this.#lives;
+    const signer = keys?.signer ?? null;
+    const host = new Host(replica, environment, {
+      self,
+      voters: roster,
+      cluster,
+      incarnation,
+      stallTicks,
+      signer,
+      ...(keys && { answer: answering(keys.verifier, (share) => hears?.(share, 'falseShare')) }),
+      watch: hears && ((statement) => hears(statement, 'verified')),
+      turnEnded: () => intake.turnEnded(),
+    });
+    const intake = new Intake({
+      verifier: keys?.verifier ?? null,
+      deliver: (arrival) => host.receive(arrival),
+      refused,
+      relevanceOf: (message) => relevanceOf(replica.state, message),
+      watch: hears,
+    });
+    this.#life = { host, intake, environment, replica, service, storage };
+    this.paused = false;
+    host.setClockRate(this.#deviceClock.rate);
+    storage.setFault(this.#diskFault);
+    this.onStart?.();
+    host.start(inKeyOrder(disk.records));
+    storage.started();
+  }
+
+  /** The disk as the life of `replica` sees it. */
+  #storageOf(replica: Life['replica']): FaultyStorage {
+    const { disk, queue, summarize } = this.#context;
+    const after = (ticks: Ticks, run: () => void): void =>
+      queue.after(ticks, () => {
+        if (this.#life?.replica !== replica) return false;
+        run();
+        return true;
+      });
+    return new FaultyStorage({ real: disk, after, log: () => summarize(replica.state) });
+  }
+
+  crash(fate: WriteFate): void {
+    this.#lostAtCrash = this.unstored;
+    if (this.#life && this.#lostAtCrash) {
+      this.hasLostWrites = true;
+      this.#context.onLoss(this.#lostAtCrash.writes);
+    }
+    this.#life?.environment.end();
+    this.#life = null;
+    this.#context.disk.crash(fate);
+    this.#context.onAway();
+  }
+
+  /** Takes input from `from`. Returns whether the machine is up. */
+  receive(from: MemberId, arrival: Arrival<unknown>): boolean {
+    if (!this.#life) return false;
+    if (this.#lateTicks === 0) {
+      this.#life.intake.receive(from, arrival);
+      return true;
+    }
+    const life = this.#life;
+    this.#context.queue.after(this.#lateTicks, () => {
+      if (life !== this.#life) return false;
+      life.intake.receive(from, arrival);
+      return true;
+    });
+    return false;
+  }
+
+  pause(): void {
+    if (!this.#life) return;
+    this.paused = true;
+    this.#life.host.pause();
+    this.#context.onAway();
+  }
+
+  wake(): void {
+    if (!this.#life || !this.paused) return;
+    this.paused = false;
+    this.#life.host.wake();
+    this.#context.onBack();
+  }
+
+  slow(ticks: Ticks): void {
+    this.#lateTicks = ticks;
+    this.#context.disk.extraTicks = ticks;
+  }
+
+  jump(ticks: Ticks): void {
+    this.#context.clock.jump(ticks);
+    this.#life?.environment.clockChanged();
+  }
+
+  /** The timers that run, in ticks of its clock. */
+  get timers(): readonly RunningTimer[] {
+    return this.#life?.host.runningTimers ?? [];
+  }
+
+  /** Whether its disk is writing. */
+  get isBusy(): boolean {
+    return this.#life?.storage.isBusy ?? false;
+  }
+
+  get diskFault(): DiskFault {
+    return this.#diskFault;
+  }
+
+  setDiskFault(fault: DiskFault): void {
+    this.#diskFault = fault;
+    this.#life?.storage.setFault(fault);
+  }
+
+  /** What a crash would lose; while it is down, what its crash has lost. */
+  get unstored(): Unstored | null {
+    return this.#life ? this.#life.storage.unstored : this.#lostAtCrash;
+  }
+
+  /** What its replica was told is on the disk. Until a crash, a lying disk breaks no rule. */
+  get claimedRecords(): DurableState {
+    const { records } = this.#context.disk;
+    return this.#life?.storage.claimed(records) ?? records;
+  }
+
+  expire(timer: string): void {
+    if (!this.paused) this.#life?.host.expire([timer]);
+  }
+
+  /** As its person has set it. The host follows it, so neither a drift nor a freeze changes it. */
+  get deviceClock(): ClockSetting {
+    return this.#deviceClock;
+  }
+
+  setDeviceClock(clock: ClockSetting): void {
+    this.#deviceClock = clock;
+    this.#life?.host.setClockRate(clock.rate);
+  }
+
+  /** From now on its clock runs faster by this many millionths, or slower if negative. */
+  drift(millionths: number): void {
+    this.driftMillionths = millionths;
+    this.#setClock(millionths);
+  }
+
+  /** Its clock stands still until the next `drift`. */
+  stopClock(): void {
+    this.#setClock(standsStill);
+  }
+
+  #setClock(millionths: number): void {
+    const { clock, queue } = this.#context;
+    clock.drift(queue.now, millionths);
+    this.#life?.environment.clockChanged();
+  }
+}
+
+export function replicaNumbered(i: number): ReplicaId {
+  return i.toString(16).padStart(32, '0') as MemberId;
+}

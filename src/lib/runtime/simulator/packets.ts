@@ -1,0 +1,72 @@
+/** The packets of the simulated network, and how a schedule finds one message in them. */
+import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
+import type { ClientMessage, ClientReply } from '#protocols/shared/contract/client.ts';
+import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import type { Envelope } from '#runtime/host/environment.ts';
+
+export type Packet =
+  | { readonly type: 'envelope'; readonly envelope: Envelope<unknown> }
+  | { readonly type: 'requests'; readonly requests: readonly ClientMessage[] }
+  /** Replies to one client. A later client in its place must not receive them. */
+  | { readonly type: 'replies'; readonly to: string; readonly replies: readonly ClientReply[] };
+
+/** A packet on its way. It never changes: another object with the same `id` replaces it. */
+export interface Transit {
+  readonly id: number;
+  readonly from: number;
+  readonly to: number;
+  readonly packet: Packet;
+  readonly sentAt: Ticks;
+  /** How long its way takes, and when it ends unless the packet has to wait. */
+  readonly ticks: Ticks;
+  readonly dueAt: Ticks;
+  readonly isHeld: boolean;
+}
+
+/** A packet of the past. */
+export interface Sent {
+  readonly at: Ticks;
+  readonly packet: Packet;
+}
+
+type Where = Extract<ScriptStep, { type: 'pick' }>['where'];
+
+/** The content of the least deeply nested field of this name in `objects`. */
+function fieldOf(objects: readonly unknown[], name: string): unknown {
+  const fields = objects.flatMap((one) =>
+    typeof one === 'object' ? Object.entries(one ?? {}) : [],
+  );
+  if (fields.length === 0) return undefined;
+  const found = fields.find(([key]) => key === name);
+  return found
+    ? found[1]
+    : fieldOf(
+        fields.map(([, inner]) => inner),
+        name,
+      );
+}
+
+/** The oldest matching message as a packet of its own, the packet that it is in, and what is left of that one. */
+export function pickFrom(
+  transit: readonly Transit[],
+  where: Where,
+): { readonly one: Transit; readonly picked: Packet; readonly rest: Packet | null } | null {
+  const matches = (message: unknown): boolean =>
+    Object.entries(where).every(
+      ([field, content]) => JSON.stringify(fieldOf([message], field)) === JSON.stringify(content),
+    );
+  for (const one of transit) {
+    if (one.packet.type !== 'envelope') continue;
+    const { envelope } = one.packet;
+    const place = envelope.messages.findIndex(matches);
+    if (place < 0) continue;
+    const packetOf = (messages: readonly unknown[]): Packet => ({
+      type: 'envelope',
+      envelope: { ...envelope, messages },
+    });
+    const others = envelope.messages.toSpliced(place, 1);
+    const rest = others.length > 0 ? packetOf(others) : null;
+    return { one, picked: packetOf([envelope.messages[place]]), rest };
+  }
+  return null;
+}

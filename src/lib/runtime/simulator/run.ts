@@ -1,0 +1,307 @@
+/** Runs one seed or script to its end or to the first violation. */
+import type { Violation } from '#protocols/shared/checking/checker.ts';
+import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import type { Script, ScriptStep, ScriptWorld } from '#protocols/shared/checking/schedule.ts';
+import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
+import { Chaos } from './faults/chaos.ts';
+import { drawConspiracy } from './faults/conspiracy.ts';
+import type { FaultCounts } from './faults/counts.ts';
+import { recordOf, type ForensicRecord } from './checks/forensics.ts';
+import { Healing, type Outsiders } from './faults/healing.ts';
+import {
+  drawTactics,
+  usable,
+  withSentries,
+  withTactics,
+  type Tactic,
+} from './faults/tactics/strategy.ts';
+import { startTactics } from './faults/tactics/start.ts';
+import { judgeAnswers, notLinearizable, staleReads } from './checks/history.ts';
+import { Playback, sourceOf, type PlaybackOptions } from './scripts/playback.ts';
+import type { Simulation, SimulationOptions } from './simulation.ts';
+import {
+  busy,
+  drawSwarm,
+  recoverable,
+  synchronous,
+  withoutTroubles,
+  withoutNewcomers,
+  withSwitches,
+  type Swarm,
+} from './faults/swarm.ts';
+
+/**
+ * `safety`: faults never stop. `liveness`: at some point a core is healed, and must converge. `busy`: clients write a
+ * lot, and continue after the healing; no replica may fall behind, and no client may stay without an answer.
+ */
+export const modes = ['safety', 'liveness', 'busy'] as const;
+export type Mode = (typeof modes)[number];
+
+export interface SeedOptions {
+  readonly seed: number;
+  readonly nodes: number;
+  readonly mode: Mode;
+  readonly eventsMax: number;
+  /** By default, the seed draws their number. */
+  readonly clients?: number;
+  readonly outsiders?: Outsiders;
+  /** Number of liars; `tolerated`: a random number that the protocol tolerates. */
+  readonly liars?: number | 'tolerated';
+  /** The names of the protocol's switches that are on. */
+  readonly switches?: readonly string[];
+  /** Faults that look at the cluster; `drawn`: the seed chooses them, but none in busy mode. By default, there are none. */
+  readonly tactics?: readonly Tactic[] | 'drawn';
+}
+
+export interface RunOptions extends Omit<SimulationOptions, 'world'> {
+  /** Gets the cluster of a seed before it starts, to add programs of clients. */
+  readonly onCreated?: (simulation: Simulation) => void;
+}
+
+export interface RunOutcome {
+  readonly violation: Violation | null;
+  readonly world: ScriptWorld;
+  /** All injected steps, ready for a script. */
+  readonly steps: readonly ScriptStep[];
+  readonly events: number;
+  /** Steps of replicas. */
+  readonly replicaSteps: number;
+  /** Length of the run. */
+  readonly ticks: Ticks;
+  readonly faults: FaultCounts;
+  readonly leaders: number;
+  /** Snapshots that replicas took of their own state, and snapshots installed from others. */
+  readonly snapshotsTaken: number;
+  readonly snapshotsInstalled: number;
+  /** Committed membership changes. */
+  readonly memberships: number;
+  /** The titles of the protocol's deep states that an honest replica reached. */
+  readonly reached: readonly string[];
+  /** Executed entries, decided instances, or writes that replicas took. */
+  readonly commits: number;
+  readonly requests: number;
+  /** The longest wait for an answer after the healing, in longest election timeouts; 0 if none was judged. */
+  readonly longestWait: number;
+  /** Local reads that were stale: some client had already seen a newer state. */
+  readonly staleReads: number;
+  /** Whether the linearizability check gave up, or never started. */
+  readonly historyOpen: boolean;
+  /** Number of replicas that lied, or whose disks lost acknowledged writes. */
+  readonly liars: number;
+  /** For each behaviour that had an effect: how many messages it changed, added or withheld. */
+  readonly lies: Readonly<Record<string, number>>;
+  /** `null` without liars or without signatures. */
+  readonly forensics: ForensicRecord | null;
+}
+
+/** Runs `seed`, which determines the world and its faults, for the requested number of events. */
+export function runSeed(options: RunOptions, told: SeedOptions): RunOutcome {
+  return play(playbackOfSeed(options, told), { eventsMax: told.eventsMax, until: Infinity });
+}
+
+/** The cluster of a seed with its faults, not yet started. */
+export function playbackOfSeed(options: RunOptions, told: SeedOptions): Playback {
+  const { seed, nodes, mode, outsiders = 'meddling', liars: count = 0 } = told;
+  const { harness } = options;
+  const tactics = tacticsFor(harness, told);
+  const swarm = swarmFor(harness, told, tactics);
+  const { switches } = swarm.world;
+  const { liars, turns } = drawConspiracy(harness, { seed, nodes, count, switches });
+  const faultsMax = harness.faultsTolerated(nodes, switches);
+  const mayLose = Math.max(0, faultsMax - liars.length);
+  const names = harness.messageNames;
+  const { convergence } = harness;
+  // A replica that recovers needs a majority of the others, so none of them may stay away.
+  const forgets = harness.forgets(switches);
+  const isSynchronous = harness.timing === 'synchronous';
+  const healing = {
+    outsiders,
+    faultsMax: forgets || isSynchronous ? 0 : faultsMax,
+    convergence,
+    liars,
+    isBusy: mode === 'busy',
+    // Without a log, there are no clients.
+    tactics: harness.protocol.instances ? [] : tactics,
+  };
+  const sourceFor = (simulation: Simulation) => {
+    options.onCreated?.(simulation);
+    // In the synchronous model, a machine that has crashed once counts as faulty for the whole run.
+    const faulty = new Set(liars);
+    const mayFail = (machine: number): boolean => {
+      if (!faulty.has(machine) && faulty.size >= faultsMax) return false;
+      faulty.add(machine);
+      return true;
+    };
+    // So does a machine whose lying disk loses writes (DK3). An unordered protocol promises nothing that it could break.
+    const mayForget = (machine: number): boolean =>
+      Boolean(harness.protocol.isUnordered) ||
+      (mode === 'safety' && harness.liarsTolerated(nodes, switches) > 0 && mayFail(machine));
+    const wantsInput = (machine: number) =>
+      simulation.summary(machine)?.instances?.open.wantsInput === true;
+    const view = {
+      ...(harness.protocol.instances && { wantsInput }),
+      leader: () => simulation.leader(),
+      mayAsk: (client: number) => simulation.clients.mayAsk(client),
+      mayCrash(machine: number) {
+        if (simulation.machines[machine]?.unstored && !mayForget(machine)) return false;
+        if (isSynchronous) return mayFail(machine);
+        return !forgets || withoutMemory(simulation, machine) <= faultsMax;
+      },
+    };
+    const chaos = new Chaos(swarm, view, { names, faultsMax: forgets ? 0 : mayLose, turns });
+    startTactics(simulation, chaos.timetable, tactics);
+    return mode === 'safety' ? chaos : new Healing(chaos, swarm.world, healing);
+  };
+  const all = optionsFor(options, withSentries(swarm.world, tactics), turns);
+  return new Playback(all, sourceFor);
+}
+
+/** How many replicas are down or recovering once `machine` has crashed too. */
+function withoutMemory(simulation: Simulation, machine: number): number {
+  const summaries = simulation.machines.map((_, i) =>
+    i === machine ? null : simulation.summary(i),
+  );
+  return summaries.filter((summary) => !summary || summary.isRecovering).length;
+}
+
+/** With too many liars, a protocol with signatures guarantees nothing. Then we only check who is convicted.
+ * Without a log there are no certificates that show a fork, so the checkers stay on.
+ */
+function optionsFor(
+  options: RunOptions,
+  world: ScriptWorld,
+  steps: readonly ScriptStep[],
+): PlaybackOptions {
+  const { harness } = options;
+  const liars = liarsIn(steps);
+  const hasForensics = harness.protocol.accountability !== null && liars.size > 0;
+  const isBeyond = hasForensics && liars.size > harness.liarsTolerated(world.nodes, world.switches);
+  return {
+    checkers: isBeyond && !harness.protocol.instances ? 'off' : 'on',
+    ...options,
+    world,
+    hasForensics,
+  };
+}
+
+/** The machines that lie in `steps`, or crash while their disk lies. */
+function liarsIn(steps: readonly ScriptStep[]): ReadonlySet<number> {
+  const liars = new Set<number>();
+  const lyingDisks = new Set<number>();
+  for (const step of steps) {
+    if (step.type === 'disk' && step.disk?.type === 'lying') lyingDisks.add(step.machine);
+    else if (step.type === 'disk') lyingDisks.delete(step.machine);
+    else if (step.type === 'turn') liars.add(step.machine);
+    else if (step.type === 'crash' && lyingDisks.has(step.machine)) liars.add(step.machine);
+  }
+  return liars;
+}
+
+function tacticsFor(harness: AnyHarness, told: SeedOptions): readonly Tactic[] {
+  const { seed, mode, tactics = [], switches = [] } = told;
+  const run = { harness, switches, isHealed: mode !== 'safety' };
+  if (tactics !== 'drawn') return usable(tactics, run);
+  return mode === 'busy' ? [] : drawTactics(seed, run);
+}
+
+/** Removes faults and orders that the protocol does not support. */
+function swarmFor(
+  { protocol: { operations, instances }, timing }: AnyHarness,
+  { seed, nodes, mode, clients, outsiders, switches = [] }: SeedOptions,
+  tactics: readonly Tactic[],
+): Swarm {
+  const drawn = withTactics(drawSwarm(seed, nodes), tactics);
+  let swarm = withSwitches(mode === 'busy' ? busy(drawn) : drawn, switches);
+  if (clients) swarm = { ...swarm, world: { ...swarm.world, clients } };
+  if (!operations.includes('transferLeadership')) swarm = withoutTroubles(swarm, 'transfer');
+  if (!operations.includes('changeMembership')) {
+    swarm = withoutNewcomers(withoutTroubles(swarm, 'membership'));
+  }
+  if (instances) swarm = withoutTroubles(withoutTroubles(swarm, 'vanish'), 'flood');
+  if (timing === 'synchronous') swarm = synchronous(swarm);
+  // Only the placement decides which machines are gone for good.
+  if (outsiders === 'crashed') swarm = withoutTroubles(swarm, 'lose');
+  return mode === 'safety' ? swarm : recoverable(swarm);
+}
+
+/** Plays a script, with the protocol or the bug of `options`. */
+export function runScript(options: RunOptions, script: Script): RunOutcome {
+  const { world, steps, until } = script;
+  const all = optionsFor(options, world, steps);
+  return play(new Playback(all, () => sourceOf(steps)), { eventsMax: Infinity, until });
+}
+
+function play(
+  playback: Playback,
+  end: { readonly eventsMax: number; readonly until: Ticks },
+): RunOutcome {
+  const { simulation, source } = playback;
+  const { queue, watch, clients, liars } = simulation;
+  const { world, harness } = simulation.options;
+  const steps: ScriptStep[] = [];
+  simulation.start();
+  while (watch.violation === null && !playback.forensics?.fork) {
+    const isHealed = playback.convergence !== null;
+    if (!isHealed && simulation.events >= end.eventsMax && !source.endStorm(queue.now)) break;
+    const at = playback.next;
+    if (at === Infinity || (!isHealed && at > end.until)) break;
+    const step = playback.runNext();
+    if (step) steps.push(step);
+    if ((isHealed || step?.type === 'heal') && playback.convergence === null) break;
+  }
+  let { violation } = watch;
+  const judged = violation === null && simulation.isChecked;
+  const history = judged ? judgeAnswers(simulation) : 'open';
+  const reached = [...watch.reached];
+  if (typeof history === 'object') {
+    if (harness.protocol.isUnordered) reached.push(notLinearizable);
+    else violation = history;
+  }
+  const forensics = recordOf(playback.forensics);
+  const faulty = simulation.machines.filter(({ self }) => simulation.isFaulty(self)).length;
+  violation =
+    (forensics &&
+      injusticeOf(forensics, faulty, harness.liarsTolerated(world.nodes, world.switches))) ??
+    violation;
+  return {
+    violation,
+    world,
+    steps,
+    events: simulation.events,
+    replicaSteps: watch.steps,
+    ticks: queue.now,
+    faults: simulation.counts,
+    leaders: watch.leaders,
+    snapshotsTaken: watch.snapshotsTaken,
+    snapshotsInstalled: watch.snapshotsInstalled,
+    memberships: watch.memberships,
+    reached,
+    commits: watch.applied.length + watch.decided.size + watch.taken,
+    requests: clients.history.length,
+    longestWait: (playback.answers?.longest ?? 0) / simulation.timing.electionTicksMax,
+    staleReads: judged ? staleReads(clients.history) : 0,
+    historyOpen: history === 'open',
+    liars: faulty,
+    lies: liars.lies,
+    forensics,
+  };
+}
+
+/**
+ * Checks that no honest replica is convicted; and with at most 2f liars, that a fork convicts at least f + 1 (V2).
+ */
+function injusticeOf(
+  { framed, fork }: ForensicRecord,
+  liars: number,
+  liarsTolerated: number,
+): Violation | null {
+  if (framed.length > 0) {
+    return { id: 'V1', text: `${framed.join(', ')} is convicted but never lied` };
+  }
+  const isOwed = fork?.verdict === 'cannot tell' && liars <= 2 * liarsTolerated;
+  if (!isOwed) return null;
+  return {
+    id: 'V2',
+    text: `${fork.what} forked, and the evidence cannot tell: ${fork.because}`,
+  };
+}

@@ -1,0 +1,148 @@
+/** Reads a stranger's script, and checks what can be known before it plays (T9). `meter.ts` checks the rest. */
+import * as v from 'valibot';
+import {
+  scriptSchema,
+  type Script,
+  type ScriptStep,
+  type ScriptWorld,
+} from '#protocols/shared/checking/schedule.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { switchesProblem, votersMinOf } from '#protocols/shared/contract/switches.ts';
+import { protocolNamed, protocolNames } from '#protocols/registry.ts';
+import { parseJson } from '#runtime/budget/json.ts';
+import { budgets, grouped, mebibytes } from '#runtime/budget/limits.ts';
+
+const budget = budgets.script;
+/** Of a foreign text in an error. */
+const quotedCharactersMax = 80;
+
+const short = (text: string, charactersMax = quotedCharactersMax): string =>
+  text.length > charactersMax ? `${text.slice(0, charactersMax)}…` : text;
+
+export type ReadScript =
+  | { readonly ok: true; readonly script: Script }
+  /** `error` completes a sentence after a colon. `isScript`: whether the text has the form of a script. */
+  | { readonly ok: false; readonly isScript: boolean; readonly error: string };
+
+const tooManySteps = `it has more than ${grouped(budget.stepsMax)} steps.`;
+
+export function scriptFrom(text: string): ReadScript {
+  let value: unknown;
+  try {
+    value = parseJson(text);
+  } catch (error) {
+    return { ok: false, isScript: false, error: `${(error as Error).message}.` };
+  }
+  // The schema would check every step before it counts them.
+  const { steps } = Object(value) as { readonly steps?: unknown };
+  if (Array.isArray(steps) && steps.length > budget.stepsMax) {
+    return { ok: false, isScript: true, error: tooManySteps };
+  }
+  const checked = v.safeParse(scriptSchema, value, { abortEarly: true });
+  if (!checked.success) {
+    const [issue] = checked.issues;
+    const place = short(v.getDotPath(issue) ?? 'the whole');
+    return { ok: false, isScript: false, error: `${place}: ${short(issue.message, 400)}` };
+  }
+  const script = checked.output;
+  const error = scriptProblem(script);
+  if (error !== null) return { ok: false, isScript: true, error };
+  return { ok: true, script: { ...script, title: short(script.title, budget.titleCharactersMax) } };
+}
+
+/** Why `script` cannot be played, in words; `null` if it can. */
+export const scriptProblem = (script: Script): string | null =>
+  worldProblem(script) ?? stepsProblem(script) ?? sizeProblem(script);
+
+function worldProblem({ protocol: name, bug, world }: Script): string | null {
+  const known = protocolNames.find((protocol) => protocol === name);
+  if (known === undefined) return `there is no protocol "${short(name)}".`;
+  if (bug !== null && bug.length > quotedCharactersMax) return `there is no bug "${short(bug)}".`;
+  const { title, votersMax, operations, switches } = protocolNamed(known);
+  const votersMin = votersMinOf(protocolNamed(known), world.switches);
+  const { nodes, newcomers, past } = world;
+  if (nodes < votersMin || nodes > votersMax) {
+    return `a cluster of ${title} has ${votersMin} to ${votersMax} machines, not ${nodes}.`;
+  }
+  if (newcomers >= nodes) return 'all machines are newcomers, so nobody can vote.';
+  if (newcomers > 0 && !operations.includes('changeMembership')) {
+    return `${title} does not support newcomers.`;
+  }
+  const foreign = world.switches.find((on) => switches.every((offered) => offered.name !== on));
+  if (foreign !== undefined) return `${title} has no switch "${short(foreign)}".`;
+  if (new Set(world.switches).size < world.switches.length) return 'it names a switch twice.';
+  const ids = past?.lives.map(({ id }) => id);
+  if (ids && (ids.length !== nodes || new Set(ids).size !== nodes)) {
+    return 'it continues a room, but does not have one past for each machine.';
+  }
+  return switchesProblem(world.switches, switches);
+}
+
+function stepsProblem({ world, steps }: Script): string | null {
+  const lies = new Map<number, number>();
+  for (const [i, step] of steps.entries()) {
+    if (step.at < (steps[i - 1]?.at ?? 0)) return 'its steps are not in order of time.';
+    const absent = absentIn(step, world);
+    if (absent !== null) return `step ${i + 1} names ${absent}, which does not exist.`;
+    if (step.type === 'drift' && step.millionths > budget.driftMillionthsMax) {
+      const times = budget.driftMillionthsMax / 1_000_000;
+      return `step ${i + 1} makes a clock more than ${times} times too fast.`;
+    }
+    if (step.type === 'query' && step.key.length > limits.keyCharactersMax) {
+      return `step ${i + 1} has a key of more than ${limits.keyCharactersMax} characters.`;
+    }
+    if (step.type !== 'request' && JSON.stringify(step).length > budget.stepCharactersMax) {
+      return `step ${i + 1} has more than ${grouped(budget.stepCharactersMax)} characters.`;
+    }
+    if (step.type !== 'turn') continue;
+    const count = step.behaviour ? (lies.get(step.machine) ?? 0) + 1 : 0;
+    if (count > budget.liesMax) return `a machine tells more than ${budget.liesMax} lies at once.`;
+    lies.set(step.machine, count);
+  }
+  return null;
+}
+
+/** The first machine or client of `step` that `world` does not have, as `machine 60`; `null` if there is none. */
+function absentIn(step: ScriptStep, { nodes, clients }: ScriptWorld): string | null {
+  if ('client' in step && step.client >= clients) return `client ${step.client}`;
+  const machine = machinesIn(step).find((one) => one >= nodes);
+  if (machine !== undefined) return `machine ${machine}`;
+  const endpoint = endpointsIn(step).find((one) => one >= nodes + clients);
+  return endpoint === undefined ? null : `machine or client ${endpoint}`;
+}
+
+function machinesIn(step: ScriptStep): readonly number[] {
+  if (step.type === 'transfer') return [step.machine, step.to];
+  if (step.type === 'membership') return [step.machine, ...step.voters, ...step.learners];
+  if (step.type === 'link') return [step.machine, ...step.peers];
+  if (step.type === 'heal') return step.core;
+  return 'machine' in step ? [step.machine] : [];
+}
+
+const endpointsIn = (step: ScriptStep): readonly number[] =>
+  'from' in step ? [step.from ?? [], step.to ?? []].flat() : [];
+
+/** `steps` for a world with fewer clients: without the parts that would have no effect there. */
+export function stepsFor(world: ScriptWorld, steps: readonly ScriptStep[]): ScriptStep[] {
+  const exists = (endpoint: number): boolean => endpoint < world.nodes + world.clients;
+  const narrowed = (step: ScriptStep): ScriptStep =>
+    step.type === 'cut' || step.type === 'mend' || step.type === 'block'
+      ? { ...step, from: step.from.filter(exists), to: step.to.filter(exists) }
+      : step;
+  return steps.map(narrowed).filter((step) => absentIn(step, world) === null);
+}
+
+function sizeProblem({ world, steps, until }: Script): string | null {
+  if (steps.length > budget.stepsMax) return tooManySteps;
+  if (Math.max(until, steps.at(-1)?.at ?? 0) > budget.ticksMax) {
+    return `it lasts longer than ${budget.ticksMax / 3_600_000} simulated hours.`;
+  }
+  const texts = steps.reduce((sum, step) => sum + (step.type === 'flood' ? step.texts : 0), 0);
+  if (texts > budget.commandsMax) {
+    return `its clients send more than ${grouped(budget.commandsMax)} commands.`;
+  }
+  if (texts * world.charactersMax > budget.valueCharactersMax) {
+    return `its clients write more than ${mebibytes(budget.valueCharactersMax)}.`;
+  }
+  return null;
+}

@@ -1,0 +1,43 @@
+/** Puts a script into an address, so that a page can play it anywhere. */
+import type { Script } from '#protocols/shared/checking/schedule.ts';
+import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
+import { linkLetters, linkText } from '#runtime/budget/packed.ts';
+import { scriptFrom, scriptProblem } from './script-check.ts';
+
+/** Grows whenever the simulator plays the same script in another way. */
+const simulatorVersion = 2;
+
+const versionFor = ({ protocol }: Script): string =>
+  `${simulatorVersion}.${protocolNamed(protocol as ProtocolName).version}`;
+
+/**
+ * The address of `script` within the page; `null` if it would be over the budget of a link. It names the versions of the simulator and
+ * of the protocol.
+ */
+export function scriptLink(script: Script): string | null {
+  const code = scriptProblem(script) === null ? linkLetters(JSON.stringify(script)) : null;
+  return code && `#/run/${versionFor(script)}/${code}`;
+}
+
+export interface LinkedScript {
+  readonly script: Script;
+  /** A sentence if the link needs another version; else empty. */
+  readonly warning: string;
+}
+
+/** @throws an error that says why the link cannot be played */
+export function scriptIn(version: string, code: string): LinkedScript {
+  if (!/^\d{1,6}\.\d{1,6}$/.test(version)) throw new Error('The link is incomplete or damaged.');
+  const read = scriptFrom(linkText(code));
+  if (!read.ok) {
+    throw new Error(
+      read.isScript
+        ? `The link cannot be played: ${read.error}`
+        : `The link is incomplete or damaged, or this page cannot play version ${version}.`,
+    );
+  }
+  const { script } = read;
+  const own = versionFor(script);
+  const warning = `This link needs version ${version}, and this page has ${own}. The run may differ.`;
+  return { script, warning: version === own ? '' : warning };
+}

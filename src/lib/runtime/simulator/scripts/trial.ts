@@ -1,0 +1,50 @@
+/**
+ * A script that continues a real room gives recorded events to its cores, and forged ones can hang a core. So such a
+ * script first plays in a thread that can be ended (T9).
+ */
+import type { Script } from '#protocols/shared/checking/schedule.ts';
+import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
+import { OverBudget } from '#runtime/budget/limits.ts';
+import {
+  Stalled,
+  supervise,
+  type StartThread,
+  type Supervision,
+} from '#runtime/budget/supervisor.ts';
+import { pauses } from '#runtime/budget/time.ts';
+import { playbackOf } from './playback.ts';
+
+/** The trial goes on after the script's end, in longest election timeouts, so that every timer expires. */
+const timeoutsAfter = 2;
+
+/** The job of that thread. `told` gets the share that is done, from 0 to 1. */
+export async function tryScript(script: Script, told: (share: number) => void): Promise<void> {
+  const harness = await protocolNamed(script.protocol as ProtocolName).harness();
+  const playback = playbackOf(script, harness, { hasForensics: true, spend: () => undefined });
+  const { simulation } = playback;
+  const last = Math.max(script.until, script.steps.at(-1)?.at ?? 0);
+  const end = last + timeoutsAfter * simulation.timing.electionTicksMax;
+  const pause = pauses();
+  simulation.start();
+  while (playback.next <= end) {
+    playback.runNext();
+    if (!(await pause())) continue;
+    simulation.leader();
+    told(simulation.queue.now / end);
+  }
+}
+
+/** Does nothing for a script that continues no room. @throws OverBudget */
+export async function checkPast(
+  script: Script,
+  start: StartThread<typeof tryScript>,
+  supervision: Supervision<number>,
+): Promise<void> {
+  if (!script.world.past) return;
+  try {
+    await supervise(start, script, supervision);
+  } catch (error) {
+    const stalled = 'The run continues a room, and a recorded step of that room does not end.';
+    throw new OverBudget(error instanceof Stalled ? stalled : (error as Error).message);
+  }
+}

@@ -1,0 +1,75 @@
+/** Simulated aggregate signatures: a share is a number from a keyed hash, and an aggregate is a sum of shares. */
+import {
+  isBitmap,
+  namedBy,
+  type Aggregate,
+  type AggregateJob,
+} from '#protocols/shared/kit/signatures/aggregate.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { KeyAnswer } from '#protocols/shared/contract/replica.ts';
+import type { Statement } from '#protocols/shared/kit/signatures/signed.ts';
+import { putTogether, type AggregateScheme } from '#runtime/host/crypto/aggregating.ts';
+import type { Aggregates } from '#runtime/host/crypto/signer.ts';
+import type { RealSignatures } from '../scripts/past.ts';
+
+const shareDigits = 96;
+/** The digits of a share that form its number. */
+const numberDigits = 8;
+
+/** Converts a symbolic signature to a share. */
+export function shareFrom(signature: string): string {
+  return signature.slice(-shareDigits);
+}
+
+/** Whether `signer` is one of those who signed a good aggregate. */
+export function shows(
+  aggregate: Aggregate,
+  signer: MemberId,
+  { voters, verify }: SymbolicAggregates,
+): boolean {
+  return namedBy(aggregate.signers, voters).includes(signer) && verify(aggregate);
+}
+
+/** Adds and verifies these shares. */
+export class SymbolicAggregates implements Aggregates, AggregateScheme {
+  readonly voters: readonly MemberId[];
+  readonly #shareOf: (signer: MemberId, body: Statement) => string;
+  /** Good aggregates, by object identity. */
+  readonly #good = new WeakSet<Aggregate>();
+  readonly #real: RealSignatures | undefined;
+
+  constructor(
+    voters: readonly MemberId[],
+    shareOf: (signer: MemberId, body: Statement) => string,
+    real?: RealSignatures,
+  ) {
+    this.#real = real;
+    this.voters = voters;
+    this.#shareOf = shareOf;
+  }
+
+  readonly verify = (aggregate: Aggregate): boolean => {
+    if (this.#good.has(aggregate) || this.#real?.has(aggregate)) return true;
+    const { body, signers } = aggregate;
+    if (!isBitmap(signers, this.voters)) return false;
+    const shares = namedBy(signers, this.voters).map((signer) => this.#shareOf(signer, body));
+    const isGood = this.add(shares) === aggregate.aggregate;
+    if (isGood) this.#good.add(aggregate);
+    return isGood;
+  };
+
+  readonly isGood = this.verify;
+
+  readonly answer = ({ shares }: AggregateJob): KeyAnswer => putTogether(this, shares);
+
+  isShare(): boolean {
+    return true;
+  }
+
+  /** As with BLS, a sum with one false share is false. */
+  add(shares: readonly string[]): string {
+    let sum = 0;
+    for (const share of shares) sum = (sum + parseInt(share.slice(-numberDigits), 16)) >>> 0;
+    return sum.toString(16).padStart(shareDigits, '0');
+  }
+}

@@ -1,0 +1,352 @@
+/** One simulated cluster: machines, network and clients under one virtual clock. */
+import type { Violation } from '#protocols/shared/checking/checker.ts';
+import type { VerificationContext } from '#protocols/shared/kit/evidence/evidence.ts';
+import { ownerOf, type ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { AnyHarness, Variant } from '#protocols/shared/checking/harness.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type {
+  Signed,
+  SigningDomain,
+  SignatureStatus,
+} from '#protocols/shared/kit/signatures/signed.ts';
+import type { ScriptStep, ScriptWorld } from '#protocols/shared/checking/schedule.ts';
+import { Service } from '#protocols/shared/contract/service.ts';
+import { timingOf, type Timing } from '#protocols/shared/contract/timing.ts';
+import { OverBudget } from '#runtime/budget/limits.ts';
+import { falseSharesAmong } from '#runtime/host/crypto/aggregating.ts';
+import type { Outgoing } from '#runtime/host/environment.ts';
+import type { TraceEvent } from '#runtime/host/trace.ts';
+import { inKeyOrder } from '#runtime/host/storage.ts';
+import { Clients } from './clients.ts';
+import { SkewedClock } from './clock.ts';
+import { noFaultCounts } from './faults/counts.ts';
+import { WireCheck } from './checks/wire-check.ts';
+import { SimulatedDisk } from './disk.ts';
+import { inject } from './faults/inject.ts';
+import { Liars, type Lied } from './faults/liars.ts';
+import { SimulatedMachine, replicaNumbered } from './machine.ts';
+import { WorkMeter, type Spend } from './scripts/meter.ts';
+import { Network } from './network.ts';
+import type { Transit } from './packets.ts';
+import { continued, RealSignatures } from './scripts/past.ts';
+import { EventQueue } from './queue.ts';
+import { Random, steadyRandom } from './random.ts';
+import { SymbolicKeys } from './signatures/symbolic.ts';
+import { Texts } from './scripts/texts.ts';
+import { Watch } from './checks/watch.ts';
+import { SteadyWriter } from './writer.ts';
+
+export interface SimulationOptions {
+  readonly harness: AnyHarness;
+  readonly world: ScriptWorld;
+  /** A planted bug to run instead of the honest protocol. */
+  readonly bug?: Variant<unknown, unknown, unknown> | null;
+  /** `off` only measures the speed of the rest. */
+  readonly checkers?: 'on' | 'off';
+  readonly trace?: (event: TraceEvent<unknown, unknown>) => void;
+  /** Gets every statement that a replica signed or accepted. */
+  readonly hears?: (
+    self: ReplicaId,
+    statement: Signed,
+    standing: SignatureStatus | 'falseShare',
+  ) => void;
+  readonly lied?: Lied;
+  /** Gets every packet that reaches its receiver. */
+  readonly arrived?: (transit: Transit) => void;
+  /** If it is given, a {@link WorkMeter} watches the run, and each step and event may throw `OverBudget`. */
+  readonly spend?: Spend;
+}
+
+/** In ms since 1970. It is later than the stamps of any real room that a world continues. */
+const firstTimeOfDay = 2 ** 44;
+
+const genesis = '5ca1ab1e'.repeat(8);
+export const cluster = genesis.slice(0, 16);
+
+export class Simulation {
+  readonly queue = new EventQueue();
+  readonly counts = noFaultCounts();
+  readonly watch: Watch;
+  readonly machines: readonly SimulatedMachine[];
+  readonly network: Network;
+  readonly clients: Clients;
+  readonly writer: SteadyWriter;
+  readonly liars: Liars;
+  readonly texts: Texts;
+  readonly timing: Timing;
+  /** Number of events so far: delivered packets, alarms, finished writes, injected steps. */
+  events = 0;
+  readonly options: SimulationOptions;
+  readonly #replicas: readonly ReplicaId[];
+  /** `null` in a protocol without signatures. */
+  readonly #keys: SymbolicKeys | null;
+  readonly #domain: SigningDomain;
+  readonly #wire: WireCheck;
+  readonly #meter: WorkMeter | null;
+  readonly #stepListeners = new Set<(step: ScriptStep) => void>();
+
+  constructor(options: SimulationOptions) {
+    this.options = options;
+    const { harness, world } = options;
+    const { seed, nodes, clients: count, network, past } = world;
+    const timing = timingOf(world.pace ?? 'fast');
+    this.timing = timing;
+    const { protocol } = harness;
+    const { queue, counts } = this;
+    this.#meter = options.spend ? new WorkMeter(queue, options.spend) : null;
+    this.#wire = new WireCheck(protocol, (text) => {
+      // More than f liars can drive an honest replica's numbers beyond the limits of a message.
+      if (this.isChecked) this.watch.found([{ id: 'wire', text }]);
+    });
+    const replicas = Array.from(
+      { length: nodes },
+      (_, i) => past?.lives[i]?.id ?? replicaNumbered(i),
+    );
+    this.#replicas = replicas;
+    this.#domain = {
+      protocol: protocol.name,
+      version: protocol.version,
+      cluster: genesis,
+      epoch: 1,
+    };
+    const real = past && new RealSignatures(past.lives);
+    this.#keys = protocol.signed ? new SymbolicKeys(seed, this.#domain, replicas, real) : null;
+    const diskOf = (id: ReplicaId) => this.#machineOf(id).claimedRecords;
+    const checker = this.isChecked ? harness.createChecker(diskOf) : null;
+    this.watch = new Watch(checker, harness);
+    this.liars = new Liars(harness, options.lied, this.#meter);
+    this.texts = new Texts(world);
+    this.writer = new SteadyWriter(this);
+    this.network = new Network(network, {
+      queue,
+      counts,
+      seed,
+      endpoints: nodes + count,
+      machines: nodes,
+      flightTicks: timing.flightTicks,
+      nameOf: (message) => protocol.summarizeMessage(message).name,
+      deliver: (transit) => this.#deliver(transit),
+    });
+    this.machines = replicas.map((_, i) => {
+      const random = new Random(seed, `disk/${i}`);
+      return this.#createMachine(i, new SimulatedDisk(world.disk, { queue, counts, random }));
+    });
+    this.clients = new Clients({
+      seed,
+      count,
+      replicas,
+      repliesNeeded: protocol.repliesNeeded(nodes, world.switches),
+      quorum: protocol.quorum(nodes, world.switches),
+      retryTicks: timing.clientRetryTicks,
+      flightTicks: timing.flightTicks,
+      backupsWatchRequests: protocol.backupsWatchRequests ?? false,
+      repeatPerMille: world.clientRepeatPerMille,
+      reads: protocol.reads(world.switches),
+      signerOf: this.#keys && this.#keys.signerOf.bind(this.#keys),
+      timeOfDayAt: protocol.isUnordered ? (client) => this.#timeOfDayAt(client) : null,
+      queue,
+      counts,
+      send: (client, replica, requests) => {
+        this.network.send(nodes + client, replica, { type: 'requests', requests });
+      },
+    });
+  }
+
+  /** Checkers follow a cluster from its start, so they cannot judge one that continues a room. */
+  get isChecked(): boolean {
+    return this.options.checkers !== 'off' && !this.options.world.past;
+  }
+
+  /** The context for verifying this world's signatures; `null` without signatures. */
+  get verification(): VerificationContext | null {
+    const keys = this.#keys;
+    if (!keys) return null;
+    const isSigned = (statement: Signed): boolean => keys.verify(statement);
+    const falseShares: VerificationContext['falseShares'] = (statements) =>
+      falseSharesAmong(keys.aggregates, statements);
+    const { switches } = this.options.world;
+    return { domain: this.#domain, voters: this.#replicas, switches, isSigned, falseShares };
+  }
+
+  /** Whether it has ever lied, or lost writes that it had acknowledged. Evidence may convict only such a replica. */
+  readonly isFaulty = (id: ReplicaId): boolean =>
+    this.liars.has(id) || this.machines.some((one) => one.self === id && one.hasLostWrites);
+
+  /** Starts every machine. */
+  start(): Violation | null {
+    const violation = this.#watched(() => this.machines.forEach((machine) => machine.start()));
+    if (this.#meter) this.#meter.isOn = true;
+    return violation;
+  }
+
+  /** Applies a step; returns the first violation so far. */
+  inject(step: ScriptStep): Violation | null {
+    this.queue.now = Math.max(this.queue.now, step.at);
+    this.events++;
+    return this.#watched(() => {
+      inject(this, step);
+      // A listener may add another, which must not get this step.
+      for (const listener of Array.from(this.#stepListeners)) listener(step);
+    });
+  }
+
+  /** Calls `listener` after each step is applied. Returns a function that stops this. */
+  afterSteps(listener: (step: ScriptStep) => void): () => void {
+    this.#stepListeners.add(listener);
+    return () => this.#stepListeners.delete(listener);
+  }
+
+  /** Runs the next event; returns the first violation so far. */
+  runNext(): Violation | null {
+    return this.#watched(() => {
+      if (this.queue.runNext()) this.events++;
+    });
+  }
+
+  /** The summary that screens show of machine `i`; `null` while it is down. */
+  summary(i: number): ReplicaSummary | null {
+    const state = this.machines[i]?.state ?? null;
+    return state === null ? null : this.options.harness.protocol.summarize(state);
+  }
+
+  /** The machine that leads the newest known term; -1 for none. */
+  leader(): number {
+    let leader = -1;
+    let newest = -1;
+    for (let i = 0; i < this.machines.length; i++) {
+      const summary = this.summary(i);
+      if (summary?.role !== 'leader' || summary.term <= newest) continue;
+      newest = summary.term;
+      leader = i;
+    }
+    return leader;
+  }
+
+  #watched(run: () => void): Violation | null {
+    try {
+      this.#meter?.count();
+      run();
+    } catch (error) {
+      if (error instanceof OverBudget) throw error;
+      // No input may make a replica throw.
+      const text = error instanceof Error ? error.message : String(error);
+      this.watch.found([{ id: 'K12', text }]);
+    }
+    return this.watch.violation;
+  }
+
+  /** The id of machine `i`: the same string object each time, because a new one would be hashed again. */
+  readonly idOf = (i: number): ReplicaId => this.#replicas[i] ?? replicaNumbered(i);
+
+  /** Client `i` reads the clock of machine `i`. */
+  #timeOfDayAt(i: number): number {
+    return firstTimeOfDay + this.queue.now + (this.machines[i]?.deviceClock.offsetMs ?? 0);
+  }
+
+  #machineOf(id: ReplicaId): SimulatedMachine {
+    return this.machines[this.#replicas.indexOf(id)] as SimulatedMachine;
+  }
+
+  #createMachine(i: number, disk: SimulatedDisk): SimulatedMachine {
+    const { harness, world, bug = null, trace = null, hears } = this.options;
+    const { seed, past, snapshots, switches } = world;
+    const { timing } = this;
+    const life = past?.lives[i];
+    const self = this.idOf(i);
+    const voters = this.#replicas.slice(0, world.nodes - world.newcomers);
+    const create: AnyHarness['create'] = (...parameters) => {
+      const core = (bug ?? harness).create(...parameters);
+      return this.#meter?.overCore(core) ?? core;
+    };
+    const clock = new SkewedClock(new Random(seed, `clock/${i}`).between(0, 1_000_000));
+    return new SimulatedMachine({
+      self,
+      roster: this.#replicas,
+      cluster,
+      onAway: () => this.clients.onMachineAway(i),
+      onBack: () => this.clients.onMachineBack(i),
+      onLoss: (writes) => {
+        this.counts.lies += writes;
+        this.watch.distrust(self);
+      },
+      lives: (life?.incarnation ?? 1) - 1,
+      timing,
+      queue: this.queue,
+      clock,
+      disk,
+      random: world.hasSteadyTimers
+        ? steadyRandom(seed, `timers/${i}`, () => this.queue.now)
+        : new Random(seed, `timers/${i}`),
+      flips: new Random(seed, `flips/${i}`),
+      create: (service) => {
+        const setting = { self, voters, timing, switches };
+        if (past?.base) service.restore(past.base);
+        const honest = create({ ...setting, service }, snapshots);
+        const another = () => create({ ...setting, service: new Service() }, snapshots);
+        const durable = () => inKeyOrder(disk.records);
+        const tools = { self, voters, timing, another, durable };
+        const replica = this.watch.over(self, this.liars.over(honest, tools));
+        if (!life) return replica;
+        return continued(replica, life, {
+          disk,
+          turn: (behaviour) => this.liars.turn(self, behaviour),
+          hears: (statement) => hears?.(self, statement, 'verified'),
+        });
+      },
+      summarize: (state) => harness.protocol.summarize(state),
+      send: (outgoing) => this.#send(i, outgoing),
+      trace,
+      keys: this.#keys && { signer: this.#keys.signerOf(self), verifier: this.#keys },
+      refused: () => this.counts.refused++,
+      relevanceOf: (state, message) => harness.protocol.relevanceOf?.(state, message) ?? 'needed',
+      hears: hears ? (statement, standing) => hears(self, statement, standing) : null,
+    });
+  }
+
+  #send(from: number, outgoing: Outgoing<unknown>): void {
+    const self = this.idOf(from);
+    this.watch.released(self, outgoing);
+    const { nodes } = this.options.world;
+    const lies = this.liars.has(self);
+    const wire = this.#wire;
+    for (const { to, envelope } of outgoing.messages) {
+      const passed = lies ? wire.fromLiar(envelope) : wire.fromHonest(envelope);
+      if (!passed) {
+        this.counts.refused++;
+        continue;
+      }
+      const packet = { type: 'envelope', envelope: passed } as const;
+      for (const id of to) {
+        const receiver = this.#replicas.indexOf(id);
+        // Drop messages to unknown members.
+        if (receiver >= 0) this.network.send(from, receiver, packet);
+      }
+    }
+    for (const { client, reply } of outgoing.replies) {
+      const seat = this.clients.seatOf(client);
+      if (this.clients.memberOf(seat) === ownerOf(client))
+        this.network.send(from, nodes + seat, { type: 'replies', to: client, replies: [reply] });
+    }
+  }
+
+  #deliver(transit: Transit): boolean {
+    const { from, to, packet } = transit;
+    this.options.arrived?.(transit);
+    const machine = this.machines[to];
+    switch (packet.type) {
+      case 'envelope': {
+        const { envelope } = packet;
+        const self = this.idOf(from);
+        return machine?.receive(self, { type: 'envelope', from: self, envelope }) ?? false;
+      }
+      case 'requests': {
+        const member = this.clients.memberOf(from - this.options.world.nodes);
+        return machine?.receive(member, packet) ?? false;
+      }
+      case 'replies': {
+        const seat = to - this.options.world.nodes;
+        return this.clients.hear(seat, this.idOf(from), packet.to, packet.replies);
+      }
+    }
+  }
+}

@@ -1,0 +1,84 @@
+/**
+ * Records the operations of one client, for the linearizability check. Times are in ms on the worker's own clock. Call
+ * times are rounded down and answer times up, so that the real operation always lies between them.
+ */
+import type { Result, Served } from '#protocols/shared/contract/client.ts';
+import type { Command } from '#protocols/shared/contract/commands.ts';
+
+/** Recorded operations. Later ones are not recorded; the first ones can still be checked without them. */
+export const operationsMax = 4_096;
+/** Characters of recorded commands and answers: a few long values can be as large as thousands of short ones. */
+const charactersMax = 1_048_576;
+/** Operations in one page of the history. */
+export const pageMax = 256;
+/** If wall clock and worker's clock drift apart by more than this (ms), the device slept or its clock was set. */
+const unevenMs = 250;
+
+export interface RecordedOperation {
+  readonly command: Command;
+  /** The requested way of serving it; after the answer, the actual way. */
+  readonly served: Served;
+  readonly calledAt: number;
+  /** `null`, like `result`, until the answer comes. */
+  readonly answeredAt: number | null;
+  readonly result: Result | null;
+}
+
+/** A part of a history, from operation `first` on. */
+export interface HistoryPage {
+  /** The worker's clock when this page was sent. */
+  readonly now: number;
+  /** Whether this clock has always run like the wall clock. */
+  readonly even: boolean;
+  readonly first: number;
+  readonly total: number;
+  /** Calls after this time are not recorded; `null`: all calls are recorded. */
+  readonly endedAt: number | null;
+  readonly operations: readonly RecordedOperation[];
+}
+
+export class ClientHistory {
+  readonly #operations: RecordedOperation[] = [];
+  readonly #now: () => number;
+  readonly #wallClock: () => number;
+  readonly #apart: number;
+  #characters = 0;
+  #endedAt: number | null = null;
+
+  constructor(now: () => number, wallClock: () => number) {
+    this.#now = now;
+    this.#wallClock = wallClock;
+    this.#apart = wallClock() - now();
+  }
+
+  /** Records a call. Returns its index, which its answer needs; `null` once no more are recorded. */
+  called(command: Command, served: Served): number | null {
+    const calledAt = Math.floor(this.#now());
+    const isFull = this.#operations.length >= operationsMax || this.#characters >= charactersMax;
+    if (isFull) this.#endedAt ??= calledAt;
+    if (this.#endedAt !== null) return null;
+    this.#characters += JSON.stringify(command).length;
+    this.#operations.push({ command, served, calledAt, answeredAt: null, result: null });
+    return this.#operations.length - 1;
+  }
+
+  answered(place: number, served: Served, result: Result): void {
+    const operation = this.#operations[place];
+    if (!operation) return;
+    this.#characters += result.value?.length ?? 0;
+    const answeredAt = Math.ceil(this.#now());
+    this.#operations[place] = { ...operation, served, answeredAt, result };
+  }
+
+  page(first: number): HistoryPage {
+    const now = this.#now();
+    return {
+      now: Math.floor(now),
+      even: Math.abs(this.#wallClock() - now - this.#apart) < unevenMs,
+      first,
+      total: this.#operations.length,
+      endedAt: this.#endedAt,
+      operations: this.#operations.slice(first, first + pageMax),
+    };
+  }
+}

@@ -1,0 +1,152 @@
+/** The page's interface to the tab's client: commands, results, and the connections to the replicas. */
+import type { ReadMode } from '#protocols/shared/contract/client.ts';
+import type { Command } from '#protocols/shared/contract/commands.ts';
+import {
+  clientId,
+  type ClientId,
+  type MemberId,
+  type ReplicaId,
+} from '#protocols/shared/contract/ids.ts';
+import { protocolNamed } from '#protocols/registry.ts';
+import type { DeviceSettings } from '#runtime/controls/actions.ts';
+import type { HistoryPage } from './client-history.ts';
+import { domainOf } from '../epoch-keys.ts';
+import type { ReplicaMachine } from '../replica/replica-machine.ts';
+import type { LoadOptions } from './load.ts';
+import { Windows } from '../window.ts';
+import type { EpochSetting, FromClient, LoadReport, ToClient } from '../worker-messages.ts';
+import type { MemberPlatform, WorkerHandle } from '#runtime/platform/platform.ts';
+
+export type Settled = Extract<FromClient, { type: 'settled' }>;
+
+/** News of a client for its owner: the messages of its worker, unchanged. */
+export type ClientNews = Exclude<FromClient, { readonly type: 'loaded' | 'history' }>;
+
+export interface ClientMachineOptions {
+  /** The member whose client it is. */
+  readonly self: MemberId;
+  /** The 32-byte seed of its Ed25519 key. */
+  readonly secretKey: Uint8Array;
+  readonly epoch: EpochSetting;
+}
+
+export class ClientMachine {
+  readonly #platform: MemberPlatform;
+  readonly #worker: WorkerHandle;
+  readonly #windows = new Windows();
+  #nextId = 1;
+  readonly id: ClientId;
+  readonly #pages = new Map<number, (page: HistoryPage) => void>();
+  #loaded: (report: LoadReport) => void = () => undefined;
+
+  /** Starts a new session in a new worker. */
+  constructor(
+    platform: MemberPlatform,
+    { self, secretKey, epoch }: ClientMachineOptions,
+    tell: (news: ClientNews) => void,
+  ) {
+    this.#platform = platform;
+    this.#worker = platform.startWorker('client');
+    this.#worker.onmessage = ({ data }: MessageEvent<FromClient>) => {
+      if (data.type === 'read') this.#windows.confirm(data);
+      if (data.type === 'loaded') this.#loaded(data.report);
+      else if (data.type === 'history') this.#hand(data.id, data.page);
+      else tell(data);
+    };
+    this.id = clientId(self, nonceAt(platform.clock.wallClock()));
+    const protocol = protocolNamed(epoch.protocol);
+    const n = epoch.voters.length;
+    this.#post({
+      type: 'boot',
+      self: this.id,
+      secretKey,
+      epoch,
+      domain: protocol.signed ? domainOf(epoch) : null,
+      repliesNeeded: protocol.repliesNeeded(n, epoch.switches),
+      quorum: protocol.quorum(n),
+      backupsWatchRequests: protocol.backupsWatchRequests ?? false,
+      isStamping: protocol.isUnordered ?? false,
+    });
+  }
+
+  /** Submits a command and returns its id. `settled` brings the result with this id, or never: then it is unknown. */
+  submit(command: Command): number {
+    const id = this.#nextId++;
+    this.#post({ type: 'submit', id, command });
+    return id;
+  }
+
+  /** Reads `key` without a log entry, in one of the protocol's `reads` modes. Answered like a command. */
+  query(key: string, read: ReadMode): number {
+    const id = this.#nextId++;
+    this.#post({ type: 'query', id, key, read });
+    return id;
+  }
+
+  /** Runs a load and resolves to its measurements. One load at a time. */
+  load(options: LoadOptions): Promise<LoadReport> {
+    this.#post({ type: 'load', ...options });
+    return new Promise((resolve) => (this.#loaded = resolve));
+  }
+
+  /** The recorded history, from operation `first` on. */
+  history(first: number): Promise<HistoryPage> {
+    const id = this.#nextId++;
+    this.#post({ type: 'history', id, first });
+    return new Promise((resolve) => this.#pages.set(id, resolve));
+  }
+
+  /** Connects the client directly to the tab's own replica, which has just started; `null`: it is gone. */
+  connect(replica: ReplicaMachine | null): void {
+    if (!replica) return this.#post({ type: 'replica', port: null });
+    const [port1, port2] = this.#platform.createPorts();
+    replica.connectClient(port1);
+    this.#worker.postMessage({ type: 'replica', port: port2 } satisfies ToClient, [port2]);
+  }
+
+  /** While the tab's own replica is paused, the client uses the others. */
+  setReplicaPaused(isPaused: boolean): void {
+    this.#post({ type: isPaused ? 'replicaPaused' : 'replicaWoke' });
+  }
+
+  setFrozen(frozen: boolean): void {
+    this.#post({ type: frozen ? 'freeze' : 'unfreeze' });
+  }
+
+  setDevice(device: DeviceSettings): void {
+    this.#post({ type: 'device', device });
+  }
+
+  /** Sends the unanswered commands again. */
+  retry(): void {
+    this.#post({ type: 'retry' });
+  }
+
+  /** Whether the worker has read enough replies of `from` to get more. */
+  isReadyFor(from: ReplicaId): boolean {
+    return this.#windows.isOpen(from);
+  }
+
+  deliver(from: ReplicaId, bytes: Uint8Array): void {
+    this.#post({ type: 'reply', from, bytes: this.#windows.post(from, bytes) });
+  }
+
+  close(): void {
+    this.#worker.terminate();
+  }
+
+  #hand(id: number, page: HistoryPage): void {
+    this.#pages.get(id)?.(page);
+    this.#pages.delete(id);
+  }
+
+  #post(message: ToClient): void {
+    this.#worker.postMessage(message);
+  }
+}
+
+/** 8 hex digits that grow with time, because the client table drops a member's oldest sessions first. */
+function nonceAt(wallClock: number): string {
+  const tenthsOfSecond = Math.floor(wallClock / 100) % 2 ** 32;
+  return tenthsOfSecond.toString(16).padStart(8, '0');
+}

@@ -1,0 +1,287 @@
+/** The program of the client's worker: the pure client, its timer, and its connections to the replicas. */
+import { Client } from '#protocols/shared/client/core.ts';
+import type { ClientEffect, Result, Served } from '#protocols/shared/contract/client.ts';
+import type { Command } from '#protocols/shared/contract/commands.ts';
+import { bentTicks, trueTicks, type ClockRate } from '#protocols/shared/contract/device-clock.ts';
+import { ownerOf, type ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { RequestSigning } from '#runtime/host/crypto/request-signing.ts';
+import { createEpochSigner, keyHolder } from '#runtime/host/crypto/signatures.ts';
+import { decodeReplies, encodeJson, isHostile } from '#runtime/host/wire.ts';
+import { Receipts } from '../window.ts';
+import { ClientHistory } from './client-history.ts';
+import { ClientLoad } from './load.ts';
+import type { FromClient, LineToClient, LineToReplica, ToClient } from '../worker-messages.ts';
+import type { Platform } from '#runtime/platform/platform.ts';
+import type { Clock, TimerHandle } from '../clock.ts';
+
+type Boot = Extract<ToClient, { type: 'boot' }>;
+type Settled = Extract<FromClient, { type: 'settled' }>;
+
+/** A submitted command; `id` is `null` if it belongs to a load. */
+interface Submitted {
+  readonly id: number | null;
+  readonly at: number;
+  /** Index in the history; `null` if it is not recorded. */
+  readonly place: number | null;
+}
+
+export class ClientProcess {
+  readonly #post: (message: FromClient) => void;
+  readonly #submitted = new Map<number, Submitted>();
+  readonly #queried = new Map<number, Submitted>();
+  readonly #platform: Platform;
+  readonly #clock: Clock;
+  readonly #history: ClientHistory;
+  readonly #receipts: Receipts;
+  #boot: Boot | null = null;
+  #client: Client | null = null;
+  /** The direct connection to this tab's replica, while it runs. */
+  #line: MessagePort | null = null;
+  #load: ClientLoad | null = null;
+  /** `null` in a protocol whose clients do not sign. */
+  #signing: Promise<RequestSigning> | null = null;
+  /** Resolves when all earlier messages are signed and sent. */
+  #forwarded: Promise<void> = Promise.resolve();
+  #frozen = false;
+  /** The client's timer; it does not run during a freeze. */
+  #timer: { readonly handle: TimerHandle; readonly dueAt: number } | null = null;
+  #rate: ClockRate = 1;
+  #offsetMs = 0;
+
+  constructor(platform: Platform, post: (message: FromClient) => void) {
+    const { clock } = platform;
+    this.#platform = platform;
+    this.#clock = clock;
+    this.#history = new ClientHistory(
+      () => clock.now(),
+      () => clock.wallClock(),
+    );
+    this.#post = post;
+    this.#receipts = new Receipts(post);
+  }
+
+  onMessage(message: ToClient): void {
+    switch (message.type) {
+      case 'boot':
+        return this.#start(message);
+      case 'replica':
+        return this.#connect(message.port);
+      case 'submit':
+        return this.#submit(message.id, [message.command]);
+      case 'query':
+        return this.#query(message);
+      case 'load':
+        this.#load = new ClientLoad(
+          this.#clock,
+          message,
+          (commands) => this.#submit(null, commands),
+          (report) => this.#post({ type: 'loaded', report }),
+        );
+        return;
+      case 'reply':
+        this.#receive(message.from, message.bytes);
+        return this.#receipts.read(message.from, message.bytes);
+      case 'device':
+        this.#offsetMs = message.device.clock.offsetMs;
+        return this.#setRate(message.device.clock.rate);
+      case 'freeze':
+        this.#frozen = true;
+        return this.#stopTimer();
+      case 'unfreeze':
+        this.#frozen = false;
+        return this.#onTimer();
+      case 'retry':
+        return this.#perform(this.#client?.retry() ?? []);
+      case 'replicaPaused':
+        return this.#onOwnAway();
+      case 'replicaWoke':
+        return this.#onOwnBack();
+      case 'history': {
+        const page = this.#history.page(message.first);
+        return this.#post({ type: 'history', id: message.id, page });
+      }
+    }
+  }
+
+  /** CK2: the rest of a running timer passes at the new rate. */
+  #setRate(rate: ClockRate): void {
+    const timer = this.#timer;
+    if (timer) this.#startTimer(bentTicks(timer.dueAt - this.#clock.now(), this.#rate, rate));
+    this.#rate = rate;
+  }
+
+  #startTimer(ms: number): void {
+    this.#stopTimer();
+    this.#timer = {
+      handle: this.#clock.setTimeout(() => this.#onTimer(), ms),
+      dueAt: this.#clock.now() + ms,
+    };
+  }
+
+  #stopTimer(): void {
+    if (this.#timer) this.#clock.clear(this.#timer.handle);
+    this.#timer = null;
+  }
+
+  #onTimer(): void {
+    this.#stopTimer();
+    if (this.#client) this.#perform(this.#client.onTimer());
+  }
+
+  #submit(id: number | null, commands: readonly Command[]): void {
+    const client = this.#client;
+    if (!client) return;
+    const at = this.#clock.now();
+    const first = client.nextSeq;
+    for (const [i, command] of commands.entries()) {
+      const place = this.#history.called(command, 'log');
+      this.#submitted.set(first + i, { id, at, place });
+    }
+    const timeOfDay = this.#boot?.isStamping ? this.#clock.wallClock() + this.#offsetMs : null;
+    this.#perform(client.submit(commands, timeOfDay));
+  }
+
+  #query({ id, key, read }: Extract<ToClient, { type: 'query' }>): void {
+    const client = this.#client;
+    if (!client) return;
+    const place = this.#history.called({ op: 'get', key }, read);
+    this.#queried.set(client.nextQuery, { id, at: this.#clock.now(), place });
+    this.#perform(client.query(key, read));
+  }
+
+  #start(boot: Boot): void {
+    this.#boot = boot;
+    const { self, secretKey, epoch, domain, repliesNeeded, quorum } = boot;
+    const own = ownerOf(self);
+    if (domain) {
+      const signer = keyHolder(own, secretKey, this.#platform.crypto).then((holder) =>
+        createEpochSigner(holder, domain),
+      );
+      this.#signing = signer.then((one) => new RequestSigning(one));
+    }
+    // The tab's own replica comes first. The others start at a different index per client, to spread the observers.
+    const others = epoch.voters.filter((voter) => voter !== own);
+    const turn = others.length > 0 ? parseInt(self.slice(-8), 16) % others.length : 0;
+    const rotated = [...others.slice(turn), ...others.slice(0, turn)];
+    const isSeated = epoch.voters.includes(own);
+    this.#client = new Client({
+      self,
+      replicas: isSeated ? [own, ...rotated] : rotated,
+      own: isSeated ? own : null,
+      backupsWatchRequests: boot.backupsWatchRequests,
+      flightTicks: epoch.timing.flightTicks,
+      repliesNeeded,
+      quorum,
+      retryTicks: epoch.timing.clientRetryTicks,
+    });
+    // This tab's replica cannot be reached until its direct connection exists.
+    this.#onOwnAway();
+  }
+
+  #onOwnAway(): void {
+    if (!this.#boot || !this.#client) return;
+    const effects = this.#client.onUnavailable(ownerOf(this.#boot.self));
+    // In a frozen room, commands go out again only at `retry`. Another replica would hand them to the next leader.
+    if (!this.#frozen) this.#perform(effects);
+  }
+
+  #onOwnBack(): void {
+    if (this.#boot) this.#client?.onAvailable(ownerOf(this.#boot.self));
+  }
+
+  #connect(port: MessagePort | null): void {
+    if (!this.#boot || !this.#client) return;
+    const own = ownerOf(this.#boot.self);
+    this.#line?.close();
+    this.#line = port;
+    if (!port) return this.#onOwnAway();
+    port.onmessage = ({ data }: MessageEvent<LineToClient>) => {
+      const replies = data.map(({ reply }) => reply);
+      if (this.#client) this.#perform(this.#client.onReply(own, replies));
+    };
+    this.#onOwnBack();
+  }
+
+  #receive(from: ReplicaId, bytes: Uint8Array): void {
+    const decoded = decodeReplies(bytes);
+    if (!decoded.ok) {
+      const as = isHostile(decoded.error) ? 'invalid' : 'lie';
+      return this.#post({ type: 'refused', from, as });
+    }
+    if (!this.#boot || !this.#client) return;
+    const { self, epoch } = this.#boot;
+    if (decoded.value.cluster !== epoch.cluster) return;
+    const replies = decoded.value.replies.filter(({ client }) => client === self);
+    this.#perform(
+      this.#client.onReply(
+        from,
+        replies.map(({ reply }) => reply),
+      ),
+    );
+  }
+
+  #perform(effects: readonly ClientEffect[]): void {
+    const loaded: number[] = [];
+    for (const effect of effects) {
+      switch (effect.type) {
+        case 'send':
+          this.#send(effect.to, effect.requests);
+          break;
+        case 'setTimer': {
+          // Wait 1 to 1.5 times as long, at random, so that clients do not retry together.
+          const wait = effect.ticks * (1 + this.#platform.random() / 2);
+          if (!this.#frozen) this.#startTimer(trueTicks(wait, this.#rate));
+          break;
+        }
+        case 'settled': {
+          const submitted = this.#submitted.get(effect.seq);
+          if (!submitted) break;
+          this.#submitted.delete(effect.seq);
+          this.#record(submitted, 'log', effect.result);
+          if (submitted.id === null) loaded.push(this.#clock.now() - submitted.at);
+          else this.#settle(submitted, { ...effect, served: 'log' });
+          break;
+        }
+        case 'answered': {
+          const queried = this.#queried.get(effect.query);
+          this.#queried.delete(effect.query);
+          if (!queried) break;
+          this.#record(queried, effect.served, effect.result);
+          this.#settle(queried, effect);
+          break;
+        }
+      }
+    }
+    if (loaded.length > 0) this.#load?.settled(loaded);
+  }
+
+  #record({ place }: Submitted, served: Served, result: Result): void {
+    if (place !== null) this.#history.answered(place, served, result);
+  }
+
+  #settle(
+    { id, at }: Submitted,
+    answer: Pick<Settled, 'served' | 'index' | 'result' | 'tentative'>,
+  ): void {
+    if (id === null) return;
+    const { served, index, result, tentative } = answer;
+    const latencyMs = this.#clock.now() - at;
+    this.#post({ type: 'settled', id, served, index, result, tentative, latencyMs });
+  }
+
+  #send(to: ReplicaId, requests: LineToReplica): void {
+    if (!this.#signing) return this.#forward(to, requests);
+    const signed = this.#signing.then((signing) => signing.sign(requests));
+    this.#forwarded = this.#forwarded.then(async () => this.#forward(to, await signed));
+  }
+
+  #forward(to: ReplicaId, requests: LineToReplica): void {
+    const boot = this.#boot as Boot;
+    if (to === ownerOf(boot.self)) this.#line?.postMessage(requests);
+    else {
+      const bytes = encodeJson({ cluster: boot.epoch.cluster, requests });
+      const sections = [{ kind: 'request', bytes }] as const;
+      this.#post({ type: 'send', dispatches: [{ to: [to], sections }] });
+    }
+  }
+}

@@ -1,0 +1,164 @@
+/**
+ * Timers that also work while the page is hidden. Browsers slow a hidden page's timers to one a second, and later to
+ * one a minute, but not those of a dedicated worker (measured: always 20 a second, Chromium 156 and Firefox 153). So a
+ * worker counts the time and posts a message back.
+ */
+import type { MemberPlatform, WorkerHandle } from '#runtime/platform/platform.ts';
+
+export type TimerHandle = number;
+
+/** The slack of a regular check, in ms. A tab wakes this often anyway, to measure its pace. */
+export const checkSlackMs = 250;
+
+export interface Clock {
+  /** Milliseconds, monotone, from an arbitrary start. */
+  now(): number;
+  /** Milliseconds since 1970, by this device's clock, which may be wrong. */
+  wallClock(): number;
+  /**
+   * Calls `fn` once, `ms` from now; a browser drops the fraction. Never calls it after {@link clear}.
+   *
+   * @param slackMs it may come this much later, to share a wake-up with another timer
+   */
+  setTimeout(fn: () => void, ms: number, slackMs?: number): TimerHandle;
+  clear(handle: TimerHandle): void;
+}
+
+/** Resolves after `ms`. */
+export const delay = (clock: Clock, ms: number): Promise<void> =>
+  new Promise((resolve) => clock.setTimeout(resolve, ms));
+
+/** Calls `fn` every `ms`. Returns a function that stops this. */
+export function repeat(clock: Clock, ms: number, fn: () => void): () => void {
+  const run = (): void => {
+    timer = clock.setTimeout(run, ms);
+    fn();
+  };
+  let timer = clock.setTimeout(run, ms);
+  return () => clock.clear(timer);
+}
+
+/** The ordinary timers: exact in Node and in a worker, slowed down on a hidden page. */
+export class PlainClock implements Clock {
+  #timers = new Map<TimerHandle, ReturnType<typeof setTimeout>>();
+  #last = 0;
+
+  now(): number {
+    return performance.now();
+  }
+
+  wallClock(): number {
+    return Date.now();
+  }
+
+  setTimeout(fn: () => void, ms: number): TimerHandle {
+    const handle = ++this.#last;
+    const fire = (): void => {
+      this.#timers.delete(handle);
+      fn();
+    };
+    this.#timers.set(handle, setTimeout(fire, ms));
+    return handle;
+  }
+
+  clear(handle: TimerHandle): void {
+    clearTimeout(this.#timers.get(handle));
+    this.#timers.delete(handle);
+  }
+}
+
+interface Waiting {
+  readonly fn: () => void;
+  readonly dueAt: number;
+  /** With its slack. */
+  readonly latestAt: number;
+}
+
+/**
+ * Timers driven by a dedicated worker. The worker only counts down to the earliest one. Most timers are time limits
+ * that are cleared long before they are due, so they cost nothing. If the worker fails, the page's own timers take
+ * over.
+ */
+export class WorkerClock implements Clock {
+  #worker: WorkerHandle | null;
+  readonly #plain: Clock;
+  #waiting = new Map<TimerHandle, Waiting>();
+  #last = 0;
+  /** When the worker will post its next message; `Infinity` for none. */
+  #wakesAt = Infinity;
+
+  constructor(platform: Pick<MemberPlatform, 'clock' | 'startWorker'>) {
+    this.#plain = platform.clock;
+    this.#worker = platform.startWorker('clock');
+    this.#worker.onmessage = () => this.#wake();
+    this.#worker.onerror = () => this.#fallBack();
+  }
+
+  now(): number {
+    return this.#plain.now();
+  }
+
+  wallClock(): number {
+    return this.#plain.wallClock();
+  }
+
+  setTimeout(fn: () => void, ms: number, slackMs = 0): TimerHandle {
+    const handle = ++this.#last;
+    const dueAt = this.now() + ms;
+    const latestAt = dueAt + slackMs;
+    this.#waiting.set(handle, { fn, dueAt, latestAt });
+    this.#wakeBy(latestAt);
+    return handle;
+  }
+
+  clear(handle: TimerHandle): void {
+    this.#waiting.delete(handle);
+  }
+
+  /** Ends the worker and clears all timers. */
+  close(): void {
+    this.#waiting.clear();
+    this.#worker?.terminate();
+    this.#worker = null;
+    this.#wakesAt = Infinity;
+  }
+
+  #wakeBy(dueAt: number): void {
+    if (dueAt >= this.#wakesAt) return;
+    this.#wakesAt = dueAt;
+    // Browsers drop the fraction, and a wake-up that comes too early needs another.
+    const ms = Math.max(0, Math.ceil(dueAt - this.now()));
+    if (this.#worker !== null) this.#worker.postMessage(ms);
+    else this.#plain.setTimeout(() => this.#wake(), ms);
+  }
+
+  #wake(): void {
+    // Do not ask the worker for a new wake-up until all due timers have fired.
+    this.#wakesAt = -Infinity;
+    const now = this.now();
+    const due = [...this.#waiting].filter(([, { dueAt }]) => dueAt <= now);
+    due.sort(([a, one], [b, other]) => one.dueAt - other.dueAt || a - b);
+    try {
+      for (const [handle, { fn }] of due) if (this.#waiting.delete(handle)) fn();
+    } finally {
+      this.#wakesAt = Infinity;
+      // If a callback threw, the due timers after it fire at once.
+      this.#wakeBy(Math.min(...[...this.#waiting.values()].map(({ latestAt }) => latestAt)));
+    }
+  }
+
+  #fallBack(): void {
+    this.#worker?.terminate();
+    this.#worker = null;
+    this.#wake();
+  }
+}
+
+/** The program of a {@link WorkerClock}'s worker. Its result takes a time in ms, and calls `post` after the last such time. */
+export function clockProgram(clock: Clock, post: () => void): (ms: number) => void {
+  let timer: TimerHandle | null = null;
+  return (ms) => {
+    if (timer !== null) clock.clear(timer);
+    timer = clock.setTimeout(post, ms);
+  };
+}

@@ -1,0 +1,129 @@
+/**
+ * Keeps the signed statements that one replica has seen, searches them for evidence against their signers, and gives
+ * them to others on request. Unverified statements are verified before they convict anybody or are given to anybody.
+ */
+import {
+  proveFalseShare,
+  type Accountability,
+  type DecisionCertificate,
+  type SlotDigest,
+  type Evidence,
+  type EvidenceWatch,
+  type VerificationContext,
+} from '#protocols/shared/kit/evidence/evidence.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Signed, SignatureStatus } from '#protocols/shared/kit/signatures/signed.ts';
+import { StatementArchive } from '#protocols/shared/kit/evidence/statement-archive.ts';
+import { protocolNamed } from '#protocols/registry.ts';
+import type { Verifier } from '#runtime/host/crypto/signer.ts';
+import { domainOf } from '../epoch-keys.ts';
+import type { EpochSetting, Testimony } from '../worker-messages.ts';
+
+interface EvidencePoolOptions {
+  readonly self: ReplicaId;
+  readonly epoch: EpochSetting;
+  readonly verifier: Verifier;
+  /** Gets each piece of evidence against another replica than `self`. */
+  readonly found: (evidence: Evidence) => void;
+}
+
+export class EvidencePool {
+  readonly #rules: Accountability;
+  readonly #verification: VerificationContext;
+  readonly #archive = new StatementArchive();
+  readonly #watch: EvidenceWatch;
+  readonly #options: EvidencePoolOptions;
+  /** Keeps the testimonies in the order of the requests. */
+  #testified: Promise<unknown> = Promise.resolve();
+
+  constructor(rules: Accountability, options: EvidencePoolOptions) {
+    const { epoch } = options;
+    this.#rules = rules;
+    this.#options = options;
+    // The watch only sees verified statements, including nested ones, so they need no new check.
+    const looked = { isSigned: () => true, falseShares: () => [] };
+    const { voters, switches } = epoch;
+    this.#verification = { domain: domainOf(epoch), voters, switches, ...looked };
+    this.#watch = rules.createWatch(this.#verification);
+  }
+
+  /** The pool of a replica in an epoch; `null` in a protocol without evidence. */
+  static of(options: EvidencePoolOptions): EvidencePool | null {
+    const { accountability } = protocolNamed(options.epoch.protocol);
+    return accountability && new EvidencePool(accountability, options);
+  }
+
+  /** Takes a statement that this replica signed. */
+  readonly signed = (statement: Signed): void => this.#archive.hear(statement);
+
+  /** Takes an accepted statement of another replica. */
+  readonly letIn = (statement: Signed, standing: SignatureStatus): void => {
+    if (standing === 'verified') this.#hear(statement);
+    else {
+      this.#archive.hold(statement);
+      this.#watch.hold(statement);
+    }
+    for (const suspect of this.#watch.takeSuspects()) void this.#verify(suspect);
+  };
+
+  /** Takes a vote whose signature share was found to be false. */
+  readonly shareRefused = async (statement: Signed): Promise<void> => {
+    const { verifier } = this.#options;
+    // The vote's own signature may not have been verified yet.
+    if (!(await verifier.verify(statement))) return;
+    this.#tell(proveFalseShare(this.#rules, statement, this.#verification));
+  };
+
+  /** Takes statements of an earlier incarnation of this replica, its own and others'. */
+  recall(statements: readonly Signed[]): void {
+    for (const statement of statements) this.#hear(statement);
+  }
+
+  /** @param slot `null`: all statements */
+  testify(slot: SlotDigest | null): Promise<Testimony> {
+    const testimony = this.#testified.then(() => this.#testify(slot));
+    this.#testified = testimony;
+    return testimony;
+  }
+
+  async #testify(slot: SlotDigest | null): Promise<Testimony> {
+    const held = this.#archive.takeUnverified();
+    while (held.length > 0) {
+      const some = held.splice(0, limits.verifyingAtOnceMax);
+      await Promise.all(some.map((statement) => this.#verify(statement)));
+    }
+    const statements = [...this.#archive.statements()];
+    const all = this.#certificates(statements);
+    const certificates = slot === null ? all : this.#rules.decisionOf(all, slot);
+    return { slot, statements: slot === null ? statements : [], certificates };
+  }
+
+  async #verify(statement: Signed): Promise<void> {
+    if (await this.#options.verifier.verify(statement)) this.#hear(statement);
+  }
+
+  #hear(statement: Signed): void {
+    this.#archive.hear(statement);
+    this.#tell(this.#watch.see(statement));
+  }
+
+  #tell(all: readonly Evidence[]): void {
+    const { self, found } = this.#options;
+    all.filter(({ accused }) => accused !== self).forEach(found);
+  }
+
+  #certificates(statements: readonly Signed[]): DecisionCertificate[] {
+    const votes = new Map<string, Map<ReplicaId, Signed>>();
+    for (const statement of statements) {
+      const key = this.#rules.decidedBy(statement.body);
+      if (key === null) continue;
+      const same = votes.get(key) ?? new Map<ReplicaId, Signed>();
+      votes.set(key, same.set(statement.signer, statement));
+    }
+    const certificates = [...votes.values()].map((same) => [...same.values()]);
+    return certificates.filter(
+      (certificate) => this.#rules.certificateProblem(certificate, this.#verification) === null,
+    );
+  }
+}

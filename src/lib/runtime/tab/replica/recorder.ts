@@ -1,0 +1,168 @@
+/**
+ * Records one life of a replica, from its start to its end: all events and effects of its core. New cores give the same
+ * effects for the same events (K1), so a recording can be played again (`src/lib/runtime/replay`).
+ *
+ * A crash ends this worker, so the page gets each step together with the messages that it sent. The effects of a step
+ * repeat each command several times, so a busy replica records only a checksum of each effect. The private key is no
+ * part of any event or effect.
+ */
+import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
+import type {
+  DurableState,
+  Effect,
+  Event,
+  Json,
+  Ticks,
+} from '#protocols/shared/contract/replica.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import { soundDevice, type DeviceSettings } from '#runtime/controls/actions.ts';
+import type { TraceEvent } from '#runtime/host/trace.ts';
+import { checksumOfValue } from '../storage/checksum.ts';
+import type { AnyReplica } from './switchable-replica.ts';
+import type { Clock } from '../clock.ts';
+
+/** One line of a recording. `at`: in ms since 1970 on the replica's machine. */
+export type RecordedLine =
+  | {
+      readonly type: 'step';
+      at: number;
+      readonly event: Event<unknown>;
+      readonly effects: readonly Effect<unknown, unknown>[];
+      /** The vector clock after the step. */
+      clock?: readonly number[];
+      /** How long each timer that it set runs, in order. */
+      ticks?: readonly Ticks[];
+    }
+  /** From now on the replica lies in these ways; empty: it is honest again. */
+  | { readonly type: 'lies'; readonly at: number; readonly behaviours: readonly Behaviour[] }
+  /** From now on its device works like this. Only screens need it: the events have its effects. */
+  | { readonly type: 'device'; readonly device: DeviceSettings }
+  /** A lie reads the disk during the next step. */
+  | { readonly type: 'disk'; readonly at: number; readonly records: DurableState };
+
+/** A replica is busy once it has recorded this many characters in this second or the last. */
+const calmCharactersMax = 131_072;
+
+export class Recorder {
+  readonly #clock: Pick<Clock, 'wallClock'>;
+  readonly #calmMax: number;
+  #lines: RecordedLine[] = [];
+  #text = '';
+  /** Characters recorded in a second since 1970, and in the one before it. */
+  #written = { second: 0, characters: 0, before: 0 };
+  #device = soundDevice;
+  #stopped = false;
+
+  constructor(clock: Pick<Clock, 'wallClock'>, calmMax = calmCharactersMax) {
+    this.#clock = clock;
+    this.#calmMax = calmMax;
+  }
+
+  /** `replica`, with each of its steps recorded. */
+  over(replica: AnyReplica): AnyReplica {
+    return {
+      state: replica.state,
+      step: (event) => {
+        const effects = replica.step(event);
+        this.#add({ type: 'step', at: this.#clock.wallClock(), event, effects });
+        return effects;
+      },
+    };
+  }
+
+  /** Adds the host's data to the last step: its time, vector clock and timers. */
+  complete({ at, clock, effects }: TraceEvent<unknown, unknown>): void {
+    const step = this.#lines.at(-1);
+    if (step?.type !== 'step') return;
+    step.at = at;
+    step.clock = clock;
+    step.ticks = effects.filter((effect) => effect.type === 'setTimer').map(({ ticks }) => ticks);
+  }
+
+  lies(behaviours: readonly Behaviour[]): void {
+    this.#add({ type: 'lies', at: this.#clock.wallClock(), behaviours });
+  }
+
+  device(device: DeviceSettings): void {
+    if (!isSame(device, this.#device)) this.#add({ type: 'device', device });
+    this.#device = device;
+  }
+
+  /** A lie reads `records`, the content of the disk. */
+  read(records: DurableState): DurableState {
+    this.#add({ type: 'disk', at: this.#clock.wallClock(), records });
+    return records;
+  }
+
+  /** One line of JSON for everything since the last call. */
+  flushLine(): string {
+    this.#write();
+    const text = this.#text;
+    this.#text = '';
+    return text;
+  }
+
+  /** Ends the recording, and drops the lines that are not written yet. */
+  stop(): void {
+    this.#stopped = true;
+    this.#lines = [];
+  }
+
+  #add(line: RecordedLine): void {
+    if (this.#stopped) return;
+    // After its turn, the replica waits for the disk or the network, so writing delays nothing.
+    if (this.#lines.push(line) === 1) void Promise.resolve().then(() => this.#write());
+  }
+
+  #write(): void {
+    for (const line of this.#lines) {
+      const json = JSON.stringify(this.#plain(line));
+      this.#written.characters += json.length;
+      this.#text += `${json}\n`;
+    }
+    this.#lines = [];
+  }
+
+  /** The line as it is written: without maps, which JSON does not know. */
+  #plain(line: RecordedLine): object {
+    if (line.type === 'disk') return { ...line, records: [...line.records] };
+    if (line.type !== 'step') return line;
+    const { at, event, effects } = line;
+    if (event.type === 'start')
+      return { ...line, event: { ...event, durable: [...event.durable] } };
+    return this.#isBusy(at) ? { ...line, effects: effects.map(checksumOfValue) } : line;
+  }
+
+  #isBusy(at: number): boolean {
+    const second = Math.floor(at / 1_000);
+    const last = this.#written;
+    if (second !== last.second) {
+      const before = second === last.second + 1 ? last.characters : 0;
+      this.#written = { second, characters: 0, before };
+    }
+    return Math.max(this.#written.characters, this.#written.before) >= this.#calmMax;
+  }
+}
+
+/** Whether `effect` is the one that was recorded, whole or by its checksum. */
+export function isRecordedAs(effect: unknown, recorded: unknown): boolean {
+  if (isEqual(effect, recorded)) return true;
+  // Older recordings do not name the writer of an executed command.
+  const { writer, ...older } = Object(effect) as { readonly writer?: unknown };
+  return writer !== undefined && isEqual(older, recorded);
+}
+
+const isEqual = (effect: unknown, recorded: unknown): boolean =>
+  typeof recorded === 'number'
+    ? checksumOfValue(effect) === recorded
+    : JSON.stringify(effect) === JSON.stringify(recorded);
+
+/** The map that was written as a list of records. */
+export const mapOf = (records: unknown): DurableState =>
+  new Map(records as readonly (readonly [string, Json])[]);
+
+/** An event as it was before it was written. */
+export function eventOf(event: { readonly type: string; readonly [key: string]: unknown }) {
+  const whole = event.type === 'start' ? { ...event, durable: mapOf(event['durable']) } : event;
+  return whole as Event<unknown>;
+}

@@ -1,0 +1,289 @@
+/** The page's interface to one replica: a worker that can crash, pause and freeze. Its disk survives a crash. */
+import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
+import type { SlotDigest } from '#protocols/shared/kit/evidence/evidence.ts';
+import type { MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
+import { fileSilenceMsMax, silentFailure } from '#protocols/shared/contract/sandbox.ts';
+import type { ServiceSnapshot } from '#protocols/shared/contract/service.ts';
+import { Watchdog } from '#runtime/budget/watchdog.ts';
+import { soundDevice, type DeviceSettings } from '#runtime/controls/actions.ts';
+import type { Section } from '#runtime/mesh/transport.ts';
+import { reportMissingPart } from '#runtime/version/missing-parts.ts';
+import { Windows } from '../window.ts';
+import type { EpochSetting, FromReplica, Testimony, ToReplica } from '../worker-messages.ts';
+import type { MemberPlatform, WorkerHandle } from '#runtime/platform/platform.ts';
+import { repeat } from '../clock.ts';
+import type { Stoppers } from './stops.ts';
+
+export type MachineState =
+  | { readonly condition: 'starting' | 'running' | 'paused' | 'crashed' }
+  /** `why` is a sentence. `forGood`: a restart cannot help. `line`: of the file that has failed. */
+  | {
+      readonly condition: 'halted';
+      readonly why: string;
+      readonly forGood: boolean;
+      readonly line?: number;
+    };
+
+export interface MachineOptions {
+  readonly self: ReplicaId;
+  /** The 32-byte seed of its Ed25519 key. */
+  readonly secretKey: Uint8Array;
+  readonly epoch: EpochSetting;
+  /** The state the epoch starts from; `null` for an empty one. */
+  readonly base: ServiceSnapshot | null;
+}
+
+/** News of a machine for its owner: its condition, and the messages of its worker, unchanged. */
+export type MachineNews =
+  | { readonly type: 'condition'; readonly state: MachineState }
+  /** Code in its sandbox did not return, so the watchdog has ended its worker, and it is halted. */
+  | { readonly type: 'hung' }
+  | Exclude<FromReplica, { readonly type: 'booted' | 'halted' | 'testimony' | 'alive' }>;
+
+export class ReplicaMachine {
+  readonly #platform: MemberPlatform;
+  readonly #options: MachineOptions;
+  readonly #tell: (news: MachineNews) => void;
+  #worker: WorkerHandle | null = null;
+  #state: MachineState = { condition: 'crashed' };
+  /** It watches the worker from its first `alive` on. */
+  readonly #watchdog: Watchdog;
+  #source: string | null = null;
+  #windows = new Windows();
+  #frozen = false;
+  #device = soundDevice;
+  #stoppers: Stoppers = [];
+  #watched: readonly string[] = [];
+  /** The current or last incarnation; 0 before the first start. */
+  #incarnation = 0;
+  #behaviours: readonly Behaviour[] = [];
+  /** How many `behave` the worker has yet to answer. */
+  #lieOrdersOpen = 0;
+  /** Callbacks that wait for a testimony, in the order of the requests. */
+  #asking: ((testimony: Testimony | null) => void)[] = [];
+
+  constructor(
+    platform: MemberPlatform,
+    options: MachineOptions,
+    tell: (news: MachineNews) => void,
+  ) {
+    this.#platform = platform;
+    this.#watchdog = new Watchdog(
+      fileSilenceMsMax,
+      () => this.#onHang(),
+      () => platform.clock.now(),
+      (ms, run) => repeat(platform.clock, ms, run),
+    );
+    this.#options = options;
+    this.#tell = tell;
+  }
+
+  get incarnation(): number {
+    return this.#incarnation;
+  }
+
+  /** The student's file of that incarnation; `null` under a built-in protocol. */
+  get source(): string | null {
+    return this.#source;
+  }
+
+  get state(): MachineState {
+    return this.#state;
+  }
+
+  /** Whether the worker still loads the code of its newest lies. Until then it behaves as before. */
+  get isLoadingLies(): boolean {
+    return this.#worker !== null && this.#lieOrdersOpen > 0;
+  }
+
+  /** Starts the worker, which recovers from its disk. `incarnation` must be durable and never used before. */
+  start(incarnation: number, source: string | null = null): void {
+    if (this.#worker) return;
+    this.#source = source;
+    this.#incarnation = incarnation;
+    const worker = this.#platform.startWorker('replica');
+    worker.onmessage = ({ data }: MessageEvent<FromReplica>) => {
+      // Of a terminated worker, only messages that it had already sent to others still count, and what it has lost.
+      if (this.#worker === worker) this.#onWorkerMessage(data);
+      else if (data.type === 'send') this.#tell({ ...data, recorded: '' });
+      else if (data.type === 'unstored') this.#tell(data);
+    };
+    worker.onerror = (event) => this.#fail(worker, event.message || 'its program failed to load');
+    this.#worker = worker;
+    this.#windows = new Windows();
+    this.#lieOrdersOpen = 0;
+    if (this.#watched.length > 0) this.watch(this.#watched);
+    this.#post({
+      type: 'boot',
+      ...this.#options,
+      incarnation,
+      source,
+      frozen: this.#frozen,
+      device: this.#device,
+    });
+    this.setStoppers(this.#stoppers);
+    if (this.#behaviours.length > 0) this.behave(this.#behaviours);
+    this.#become({ condition: 'starting' });
+  }
+
+  /** Terminates the worker at once, even during a step. Only what is really on its disk survives. */
+  crash(): void {
+    if (!this.#worker) return;
+    this.#worker.terminate();
+    this.#worker = null;
+    this.#become({ condition: 'crashed' });
+  }
+
+  /** Stops the replica's clock and inbox; the rest of the room goes on. */
+  pause(): void {
+    if (this.#state.condition !== 'running') return;
+    this.#post({ type: 'pause' });
+    this.#become({ condition: 'paused' });
+  }
+
+  wake(): void {
+    if (this.#state.condition !== 'paused') return;
+    this.#post({ type: 'wake' });
+    this.#become({ condition: 'running' });
+  }
+
+  /** Gives the replica an order of its owner. If the replica cannot obey, it says why in a note. */
+  operate(operation: OperatorRequest): void {
+    this.#post({ type: 'operate', operation });
+  }
+
+  /** Sets its lies from now on, also after a restart. An empty list makes it honest. */
+  behave(behaviours: readonly Behaviour[]): void {
+    this.#behaviours = behaviours;
+    this.#lieOrdersOpen++;
+    this.#post({ type: 'behave', behaviours });
+  }
+
+  /** The statements that it has seen, about one slot, or all with `null`. Resolves to `null` if it does not run. */
+  testify(slot: SlotDigest | null): Promise<Testimony | null> {
+    if (this.#state.condition !== 'running') return Promise.resolve(null);
+    return new Promise((resolve) => {
+      this.#asking.push(resolve);
+      this.#post({ type: 'testify', slot });
+    });
+  }
+
+  /** Nothing more of this life is recorded. */
+  stopRecording(): void {
+    this.#post({ type: 'stopRecording' });
+  }
+
+  /** Stops or continues the room's time for this replica, also if it starts later. */
+  setFrozen(frozen: boolean): void {
+    if (frozen === this.#frozen) return;
+    this.#frozen = frozen;
+    this.#post({ type: frozen ? 'freeze' : 'unfreeze' });
+  }
+
+  /** Sets how its device works, also if the replica starts later. */
+  setDevice(device: DeviceSettings): void {
+    this.#device = device;
+    this.#post({ type: 'device', device });
+  }
+
+  /** Sets who may end the epoch, also if the replica starts later. */
+  setStoppers(stoppers: Stoppers): void {
+    this.#stoppers = stoppers;
+    this.#post({ type: 'stoppers', stoppers });
+  }
+
+  /** Sets the prefixes of the keys whose changes it tells, also after a restart. It first tells their values. */
+  watch(prefixes: readonly string[]): void {
+    this.#watched = prefixes;
+    this.#post({ type: 'watch', prefixes });
+  }
+
+  step(step: Extract<ToReplica, { type: 'deliver' | 'expire' }>): void {
+    this.#post(step);
+  }
+
+  /** Whether the worker has read enough of `from` to get more. A crashed replica loses everything at once. */
+  isReadyFor(from: MemberId): boolean {
+    return this.#worker === null || this.#windows.isOpen(from);
+  }
+
+  deliver(from: MemberId, { kind, bytes }: Section): void {
+    if (!this.#worker) return;
+    const section = { kind, bytes: this.#windows.post(from, bytes) };
+    this.#post({ type: 'section', from, section });
+  }
+
+  /** Makes the replica publish its state before it handles any later message. */
+  askForTrace(): void {
+    this.#post({ type: 'traceWanted' });
+  }
+
+  /** The last batch of trace was sent; the worker may post the next. */
+  traceTaken(): void {
+    this.#post({ type: 'traceTaken' });
+  }
+
+  /** @param port one end of a direct connection to the tab's client worker. */
+  connectClient(port: MessagePort): void {
+    this.#worker?.postMessage({ type: 'client', port } satisfies ToReplica, [port]);
+  }
+
+  #onWorkerMessage(message: FromReplica): void {
+    switch (message.type) {
+      case 'booted':
+        return this.#become({ condition: 'running' });
+      case 'halted':
+        this.#worker?.terminate();
+        this.#worker = null;
+        return this.#become({
+          condition: 'halted',
+          why: message.why,
+          forGood: message.damaged,
+          ...(message.line !== undefined && { line: message.line }),
+        });
+      case 'alive':
+        return this.#watchdog.expect();
+      case 'read':
+        this.#windows.confirm(message);
+        return this.#tell(message);
+      case 'behaved':
+        this.#lieOrdersOpen--;
+        return this.#tell(message);
+      case 'liesMissing':
+        reportMissingPart();
+        return this.#tell(message);
+      case 'testimony':
+        return this.#asking.shift()?.(message);
+      default:
+        return this.#tell(message);
+    }
+  }
+
+  #onHang(): void {
+    this.#worker?.terminate();
+    this.#worker = null;
+    this.#become({ condition: 'halted', why: silentFailure.text, forGood: false });
+    this.#tell({ type: 'hung' });
+  }
+
+  #fail(worker: WorkerHandle, why: string): void {
+    if (this.#worker !== worker) return;
+    worker.terminate();
+    this.#worker = null;
+    this.#become({ condition: 'halted', why: `The replica stopped: ${why}.`, forGood: false });
+  }
+
+  #post(message: ToReplica): void {
+    this.#worker?.postMessage(message);
+  }
+
+  #become(state: MachineState): void {
+    this.#state = state;
+    if (state.condition === 'crashed' || state.condition === 'halted') {
+      this.#watchdog.rest();
+      for (const unanswered of this.#asking.splice(0)) unanswered(null);
+    }
+    this.#tell({ type: 'condition', state });
+  }
+}

@@ -1,0 +1,442 @@
+/** The program of a replica's worker: the core in its host, with its disk and its trace. */
+import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
+import type { Evidence } from '#protocols/shared/kit/evidence/evidence.ts';
+import type { ClientMessage } from '#protocols/shared/contract/client.ts';
+import type { DurableState } from '#protocols/shared/contract/replica.ts';
+import type { ExecutedSlot } from '#protocols/shared/contract/protocol.ts';
+import {
+  failureInWords,
+  type FileFailure,
+  type Sandbox,
+} from '#protocols/shared/contract/sandbox.ts';
+import { Service } from '#protocols/shared/contract/service.ts';
+import { protocolNamed } from '#protocols/registry.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { GenericSchema } from 'valibot';
+import { answering } from '#runtime/host/crypto/asking.ts';
+import { Envelopes } from '#runtime/host/envelopes.ts';
+import { FaultyStorage, type FaultyStorageOptions } from '#runtime/host/faulty-storage.ts';
+import { Gate } from '#runtime/host/gate.ts';
+import { Host } from '#runtime/host/host.ts';
+import { Intake } from '#runtime/host/intake.ts';
+import type { Signer, Verifier } from '#runtime/host/crypto/signer.ts';
+import type { Storage } from '#runtime/host/storage.ts';
+import type { TraceEvent } from '#runtime/host/trace.ts';
+import {
+  decodeRequests,
+  isHostile,
+  requestEnvelopeSchema,
+  type RequestEnvelope,
+} from '#runtime/host/wire.ts';
+import type { LieObserver } from '#runtime/lie/own-lie.ts';
+import { Receipts } from '../window.ts';
+import type { Section } from '#runtime/mesh/transport.ts';
+import { isLoadFailure } from '#runtime/version/missing-parts.ts';
+import { coresOf, type CreateCore } from './cores.ts';
+import { readDurable, SeatDisk } from '../storage/disk.ts';
+import { signerFor, verifierFor } from '../epoch-keys.ts';
+import { remembering } from './evidence-store.ts';
+import { Recorder } from './recorder.ts';
+import { Poller } from './poller.ts';
+import { ScreenFeed } from './screen-feed.ts';
+import { hasForeignStop, isForeignStop, type Stoppers } from './stops.ts';
+import { TabEnvironment } from './tab-environment.ts';
+import { SwitchableReplica, type AnyReplica } from './switchable-replica.ts';
+import { waitingOf } from './waiting.ts';
+import { Watching } from './watching.ts';
+import { EvidencePool } from './evidence-pool.ts';
+import {
+  type FromReplica,
+  type LieShown,
+  liesShownMax,
+  type LineToReplica,
+  type OwnLieReport,
+  printsKeptMax,
+  type ToReplica,
+} from '../worker-messages.ts';
+import type { Platform } from '#runtime/platform/platform.ts';
+import { watchedSandbox } from './watched-sandbox.ts';
+
+/** How often a worker checks for news for the screens while more happens than heartbeats, in ms. */
+const publishMs = { live: 50, lecture: 100 } as const;
+
+type Boot = Extract<ToReplica, { type: 'boot' }>;
+type Live = Exclude<
+  ToReplica,
+  { type: 'boot' | 'traceWanted' | 'traceTaken' | 'stoppers' | 'watch' }
+>;
+
+/** A running replica that has read its disk. */
+interface Running {
+  readonly host: Host<unknown, unknown, unknown>;
+  readonly gate: Gate<unknown>;
+  readonly envelopes: Envelopes<unknown>;
+  readonly requests: GenericSchema<unknown, RequestEnvelope>;
+  readonly environment: TabEnvironment<unknown, unknown>;
+  readonly storage: FaultyStorage;
+  readonly feed: ScreenFeed<unknown, unknown, unknown>;
+  /** `null` in a protocol without signatures. */
+  readonly pool: EvidencePool | null;
+  readonly core: SwitchableReplica;
+  readonly recorder: Recorder;
+  /** Creates a new replica like `core` at its start. */
+  readonly another: () => AnyReplica;
+}
+
+/** The parts from which a replica is made. `signer` and `verifier` are `null` in a protocol without signatures. */
+interface Making {
+  readonly create: CreateCore;
+  readonly signer: Signer | null;
+  readonly verifier: Verifier | null;
+}
+
+export class ReplicaProcess {
+  readonly #post: (message: FromReplica) => void;
+  readonly #platform: Platform;
+  readonly #receipts: Receipts;
+  readonly #watching: Watching;
+  readonly #sandbox: () => Promise<Sandbox>;
+  #boot: Boot | null = null;
+  #running: Running | null = null;
+  #poller: Poller | null = null;
+  /** Messages that came while the disk was being read. */
+  #early: Live[] = [];
+  /** Resolves when the lies that were ordered last are loaded. */
+  #liesLoaded: Promise<void> = Promise.resolve();
+  #stoppers: Stoppers = [];
+  #lies: LieShown[] = [];
+  #liesTold = 0;
+  /** What the page does not know yet of a written lie. */
+  #ownLie: OwnLieReport | null = null;
+  #prints: string[] = [];
+  /** The newest executed slot, and the slots that the page does not know yet. */
+  #executed = 0;
+  #untold: ExecutedSlot[] = [];
+  /** The waiting messages and timers that the page knows, as text. */
+  #waiting = 'null';
+  /** The number of writes in the memory of a lying disk that the page knows. */
+  #unstoredWrites = 0;
+
+  constructor(platform: Platform, post: (message: FromReplica) => void) {
+    this.#platform = platform;
+    this.#post = post;
+    this.#receipts = new Receipts(post);
+    this.#watching = new Watching(platform, (news) => post({ type: 'watched', ...news }));
+    this.#sandbox = watchedSandbox(platform, () => post({ type: 'alive' }));
+  }
+
+  onMessage(message: ToReplica): void {
+    // A section is news only if the replica's step on it is.
+    if (message.type !== 'section') this.#poller?.wake();
+    // As an error of the worker, a failure halts the replica. Otherwise it would be starting for ever.
+    if (message.type === 'boot') void this.#start(message).catch(this.#platform.reportError);
+    else if (message.type === 'traceWanted') this.#running?.feed.showNow();
+    else if (message.type === 'traceTaken') this.#running?.feed.taken();
+    else if (message.type === 'stoppers') this.#stoppers = message.stoppers;
+    else if (message.type === 'watch') this.#watching.set(message.prefixes);
+    else if (this.#running) this.#handle(this.#running, message);
+    else this.#early.push(message);
+  }
+
+  async #start(boot: Boot): Promise<void> {
+    this.#boot = boot;
+    const platform = this.#platform;
+    const storage = new SeatDisk(platform, boot.self, boot.epoch.cluster);
+    const loaded = await storage.load();
+    if (!loaded.ok) {
+      this.#post({ type: 'halted', why: loaded.error, damaged: loaded.damaged });
+      return;
+    }
+    const create = await coresOf(boot, {
+      sandbox: this.#sandbox,
+      load: platform.load,
+      printed: (line) => this.#print(line),
+      failed: (failure) => this.#stopFor(failure),
+    });
+    const { signed } = protocolNamed(boot.epoch.protocol);
+    const verifier = signed ? verifierFor(boot.epoch, platform) : null;
+    const signer = verifier && (await signerFor({ ...boot, verifier }, platform));
+    await this.#watching.loaded;
+    if (create) return this.#run(storage, loaded.durable, { create, signer, verifier });
+    const why = `This version does not know the bug “${boot.epoch.bug}”.`;
+    this.#post({ type: 'halted', why, damaged: false });
+  }
+
+  #run(disk: Storage, durable: DurableState, { create, signer, verifier }: Making): void {
+    const boot = this.#boot as Boot;
+    const { self, epoch, incarnation } = boot;
+    const protocol = protocolNamed(epoch.protocol);
+    const service = new Service();
+    const recorder = new Recorder(this.#platform.clock);
+    const core = new SwitchableReplica(create(service), (behaviours) => recorder.lies(behaviours));
+    const found = (evidence: Evidence) => this.#post({ type: 'evidence', evidence });
+    const pool = verifier && EvidencePool.of({ self, epoch, verifier, found });
+    const hears = pool && remembering(this.#platform, pool, self, epoch);
+    const envelopes = new Envelopes(protocol);
+    const storage = this.#withFaults(disk, () => protocol.summarize(core.state));
+    const environment = new TabEnvironment<unknown, unknown>({
+      platform: this.#platform,
+      self,
+      cluster: epoch.cluster,
+      storage,
+      envelopes,
+      dispatch: (dispatches) =>
+        this.#post({ type: 'send', dispatches, recorded: recorder.flushLine() }),
+      trace: (event) => {
+        recorder.complete(event);
+        feed.add(event);
+        this.#watching.afterStep(event.effects);
+        this.#noticeEnd(event, service);
+        this.#noticeExecuted(protocol.executedAbove?.(core.state, this.#executed) ?? []);
+        if (!feed.isLevel || this.#untold.length > 0) this.#poller?.wake();
+      },
+      halted: (why) => this.#post({ type: 'halted', why, damaged: false }),
+    });
+    const host = new Host(recorder.over(core), environment, {
+      self,
+      voters: epoch.voters,
+      cluster: epoch.cluster,
+      incarnation,
+      stallTicks: epoch.timing.electionTicksMin,
+      signer,
+      ...(verifier && { answer: answering(verifier, (share) => void pool?.shareRefused(share)) }),
+      watch: hears?.signed ?? null,
+      intervalEnds: () => feed.follow(),
+      turnEnded: () => intake.turnEnded(),
+    });
+    this.#watching.begin(service);
+    environment.onAlarm = () => host.alarm();
+    const about = { protocol, epoch, incarnation, state: core.state, service };
+    const feed = new ScreenFeed({ ...about, host, environment, post: this.#post });
+    const intake = new Intake<unknown>({
+      verifier,
+      deliver: (arrival) => host.receive(arrival),
+      refused: (from) => this.#post({ type: 'refused', from, as: 'lie' }),
+      relevanceOf: (message) => protocol.relevanceOf?.(core.state, message) ?? 'needed',
+      watch: hears?.letIn ?? null,
+    });
+    const requests = requestEnvelopeSchema(protocol.clientMessage);
+    const another = (): AnyReplica => create(new Service());
+    const gate = new Gate<unknown>((from, arrival) => intake.receive(from, arrival));
+    const ways = { host, gate, envelopes, requests, environment, storage, feed };
+    this.#begin({ ...ways, pool, core, recorder, another }, durable);
+  }
+
+  #print(line: string): void {
+    if (this.#prints.push(line) > printsKeptMax) this.#prints.shift();
+    this.#poller?.wake();
+  }
+
+  /** The file's last prints may say why it has failed. */
+  #stopFor(failure: FileFailure): void {
+    this.#publishNews();
+    const line = failure.line !== null && { line: failure.line };
+    this.#post({ type: 'halted', why: failureInWords(failure), damaged: false, ...line });
+  }
+
+  #withFaults(real: Storage, log: FaultyStorageOptions['log']): FaultyStorage {
+    const after = (ms: number, run: () => void): void =>
+      void this.#platform.clock.setTimeout(run, ms);
+    return new FaultyStorage({ real, after, log, turned: () => this.#publishUnstored() });
+  }
+
+  #begin(running: Running, durable: DurableState): void {
+    const { frozen, device, epoch } = this.#boot as Boot;
+    const { host } = running;
+    this.#running = running;
+    this.#post({ type: 'booted' });
+    this.#handle(running, { type: 'device', device });
+    if (frozen) this.#handle(running, { type: 'freeze' });
+    host.start(durable);
+    running.storage.started();
+    for (const message of this.#early) this.#handle(running, message);
+    this.#early = [];
+    const every = epoch.timing.flightTicks > 0 ? publishMs.lecture : publishMs.live;
+    this.#poller = new Poller(this.#platform.clock, every, () => this.#publish(running));
+    this.#poller.wake();
+  }
+
+  /** Posts all news for the page. Returns for how many ms there will be none, unless the replica gets work. */
+  #publish(running: Running): number {
+    const { gate, feed, recorder } = running;
+    this.#publishNews();
+    this.#publishWaiting(running);
+    this.#publishUnstored();
+    // Screens show each step by hand at once, even a routine one.
+    if (gate.held) feed.follow();
+    feed.look();
+    const recorded = recorder.flushLine();
+    if (recorded !== '') this.#post({ type: 'send', dispatches: [], recorded });
+    return feed.isLevel && !gate.held ? feed.dueInMs : 0;
+  }
+
+  #handle(running: Running, message: Live): void {
+    const { host, gate, environment, pool } = running;
+    const { self, epoch } = this.#boot as Boot;
+    switch (message.type) {
+      case 'section':
+        this.#receive(running, message.from, message.section);
+        return this.#receipts.read(message.from, message.section.bytes);
+      case 'client':
+        environment.client = message.port;
+        message.port.onmessage = ({ data }: MessageEvent<LineToReplica>) =>
+          this.#request(gate, self, data);
+        return;
+      case 'operate':
+        // An input that follows a lie must not overtake it.
+        return void this.#liesLoaded.finally(() =>
+          gate.receive(self, { type: 'operation', operation: message.operation }),
+        );
+      case 'behave':
+        this.#liesLoaded = this.#behave(running, message.behaviours)
+          .catch((error: unknown) => {
+            if (!isLoadFailure(String(error))) throw error;
+            this.#post({ type: 'liesMissing' });
+          })
+          .then(() => this.#post({ type: 'behaved' }));
+        return;
+      case 'testify':
+        return void pool
+          ?.testify(message.slot)
+          .then((testimony) => this.#post({ type: 'testimony', ...testimony }));
+      case 'stopRecording':
+        return running.recorder.stop();
+      case 'device':
+        running.recorder.device(message.device);
+        running.storage.setFault(message.device.disk);
+        return host.setClockRate(message.device.clock.rate);
+      case 'pause':
+        this.#receipts.hold('paused');
+        return host.pause();
+      case 'wake':
+        this.#receipts.release('paused');
+        return host.wake();
+      case 'freeze':
+        this.#receipts.hold('frozen');
+        gate.close();
+        return host.freeze();
+      case 'unfreeze':
+        this.#receipts.release('frozen');
+        host.unfreeze();
+        return gate.open();
+      case 'deliver':
+        return gate.pass(message.ids);
+      case 'expire': {
+        const before = protocolNamed(epoch.protocol).terms.timers[message.timer]?.after ?? [];
+        return host.expire([...before, message.timer]);
+      }
+      default:
+        return message satisfies never;
+    }
+  }
+
+  #receive({ gate, envelopes, ...running }: Running, from: MemberId, section: Section): void {
+    if (section.kind === 'consensus') {
+      const decoded = envelopes.decode(section.bytes);
+      if (!decoded.ok)
+        return this.#post({
+          type: 'refused',
+          from,
+          as: isHostile(decoded.error) ? 'invalid' : 'lie',
+        });
+      // Without signatures nobody can tell who asked for a `stop`, and a lying replica can do worse.
+      const { signed } = protocolNamed((this.#boot as Boot).epoch.protocol);
+      if (signed && hasForeignStop(decoded.value.messages, this.#stoppers))
+        return this.#post({ type: 'refused', from, as: 'lie' });
+      return gate.receive(from, { type: 'envelope', from, envelope: decoded.value });
+    }
+    const { cluster } = (this.#boot as Boot).epoch;
+    const decoded = decodeRequests(running.requests, section.bytes, { from, cluster });
+    if (!decoded.ok) return this.#post({ type: 'refused', from, as: 'invalid' });
+    if (decoded.value) this.#request(gate, from, decoded.value.requests);
+  }
+
+  #request(gate: Running['gate'], from: MemberId, all: readonly ClientMessage[]): void {
+    const requests = all.filter((request) => !isForeignStop(request, this.#stoppers));
+    if (requests.length > 0) gate.receive(from, { type: 'requests', requests });
+  }
+
+  #behave({ core, recorder, another }: Running, behaviours: readonly Behaviour[]): Promise<void> {
+    const { self, epoch } = this.#boot as Boot;
+    const { voters, timing, protocol, cluster } = epoch;
+    const platform = this.#platform;
+    const sandbox = this.#sandbox;
+    return core.behave(behaviours, async (honest) => {
+      const [{ makeLiar }, durable] = await Promise.all([
+        platform.load(() => import('./lying.ts')),
+        readDurable(platform, self, cluster),
+      ]);
+      const tools = { self, voters, timing, another, durable: () => recorder.read(durable) };
+      const tell = (lie: LieShown): void => {
+        this.#liesTold++;
+        this.#lies = [...this.#lies.slice(1 - liesShownMax), lie];
+        this.#poller?.wake();
+      };
+      const source = behaviours.find((one) => one.source !== undefined)?.source ?? '';
+      const observer: LieObserver = {
+        changed: (sent) => this.#noteOwnLie({ source, sent, failure: null }),
+        failed: (_, failure) => this.#noteOwnLie({ source, sent: [], failure }),
+      };
+      return makeLiar(honest, {
+        protocol,
+        behaviours,
+        tools,
+        tell,
+        sandbox,
+        observer,
+        load: platform.load,
+      });
+    });
+  }
+
+  #noteOwnLie(news: OwnLieReport): void {
+    const before = this.#ownLie?.source === news.source ? this.#ownLie : null;
+    const sent = [...(before?.sent ?? []), ...news.sent].slice(-liesShownMax);
+    this.#ownLie = { ...news, sent, failure: before?.failure ?? news.failure };
+    this.#poller?.wake();
+  }
+
+  #publishWaiting({ gate: { held }, host }: Running): void {
+    const protocol = protocolNamed((this.#boot as Boot).epoch.protocol);
+    const waiting = held && waitingOf(protocol, held, host.runningTimers);
+    const text = JSON.stringify(waiting);
+    if (text !== this.#waiting) this.#post({ type: 'waiting', waiting });
+    this.#waiting = text;
+  }
+
+  #publishUnstored(): void {
+    const { storage } = this.#running as Running;
+    if (storage.keptWrites === this.#unstoredWrites) return;
+    this.#unstoredWrites = storage.keptWrites;
+    this.#post({ type: 'unstored', unstored: storage.unstored });
+  }
+
+  #publishNews(): void {
+    if (this.#prints.length > 0) this.#post({ type: 'prints', lines: this.#prints.splice(0) });
+    if (this.#ownLie) this.#post({ type: 'ownLie', ...this.#ownLie });
+    this.#ownLie = null;
+    if (this.#lies.length > 0) {
+      this.#post({ type: 'lies', lies: this.#lies, total: this.#liesTold });
+      this.#lies = [];
+    }
+    if (this.#untold.length > 0) {
+      this.#post({ type: 'executed', slots: this.#untold });
+      this.#untold = [];
+    }
+  }
+
+  #noticeExecuted(slots: readonly ExecutedSlot[]): void {
+    this.#executed = slots.at(-1)?.n ?? this.#executed;
+    this.#untold.push(...slots);
+  }
+
+  #noticeEnd({ effects }: TraceEvent<unknown, unknown>, service: Service): void {
+    const index = service.stoppedAt;
+    if (index === null) return;
+    const isEnd = effects.some((effect) => {
+      return effect.type === 'restore' || (effect.type === 'apply' && effect.index === index);
+    });
+    if (!isEnd) return;
+    this.#post({ type: 'ended', index, digest: service.digest(), snapshot: service.snapshot() });
+  }
+}

@@ -1,0 +1,119 @@
+/** Selects what screens get of a replica's store: the number of keys, and the keys that were written last. */
+import type { ClientId, MemberId } from '#protocols/shared/contract/ids.ts';
+import type { Result } from '#protocols/shared/contract/client.ts';
+import { definitionOf, textsIn, type StoreCommand } from '#protocols/shared/contract/commands.ts';
+import type { Service } from '#protocols/shared/contract/service.ts';
+import type { TraceEvent } from '#runtime/host/trace.ts';
+import type { FromReplica, ValuePart } from '../worker-messages.ts';
+
+/** Entries sent to a screen. */
+export const storeShownMax = 200;
+/** Shortest interval between two collections for a live screen, in ms. */
+const storeMs = 250;
+
+/** Texts remembered for one key. A value's older parts count as one part of an unknown writer. */
+const textsMax = 128;
+
+/** What commands did to one key. */
+interface KeyHistory {
+  /** Of the last command; `null` after a snapshot. */
+  writer: MemberId | null;
+  /** The texts that commands brought since the last one that wrote the whole value, oldest first. */
+  readonly texts: { readonly text: string; readonly writer: MemberId | null }[];
+}
+
+type Shown = Extract<FromReplica, { type: 'store' }>;
+
+export class StorePublisher {
+  readonly #service: Service;
+  readonly #everyMs: number;
+  /** Clients of earlier epochs. */
+  readonly #before: ReadonlySet<ClientId>;
+  /** In the order of the writes. Keys from a snapshot come first. */
+  readonly #written = new Map<string, KeyHistory>();
+  #isNew = true;
+  #takenAt = -Infinity;
+
+  constructor(service: Service, everyMs = storeMs) {
+    this.#service = service;
+    this.#everyMs = everyMs;
+    this.#before = new Set(service.clients);
+  }
+
+  add({ cause, effects }: TraceEvent<unknown, unknown>): void {
+    // Without a log, no effect says that the store was read from the disk.
+    this.#isNew ||= cause.type === 'start';
+    for (const effect of effects) {
+      if (effect.type === 'take') this.#noteTaken(effect.command, effect.writer);
+      if (effect.type !== 'apply' && effect.type !== 'restore') continue;
+      this.#isNew = true;
+      // A snapshot may have replaced any value.
+      if (effect.type === 'restore')
+        for (const history of this.#written.values()) history.writer = null;
+      if (effect.type === 'restore' || !effect.result.ok) continue;
+      const { command } = effect;
+      if (!command || command.op === 'stop' || definitionOf(command.op).onlyReads) continue;
+      for (const key of textsIn(command, 'key')) {
+        if (this.#service.store.read(key) === null) continue;
+        this.#noteWrite(key, textsIn(command, 'value'), effect.result, effect.writer ?? null);
+      }
+    }
+  }
+
+  /** Whether the last report shows the store as it is. */
+  get isLevel(): boolean {
+    return !this.#isNew;
+  }
+
+  /** `null` if there is nothing new, or if it is too early. */
+  nextReport(now: number): Shown | null {
+    if (!this.#isNew || now - this.#takenAt < this.#everyMs) return null;
+    this.#takenAt = now;
+    this.#isNew = false;
+    const state = new Map(this.#service.store.snapshot());
+    const newest = [...this.#written.keys()].reverse().filter((key) => state.has(key));
+    const keys = new Set([...newest, ...state.keys()]);
+    const shown = [...keys].slice(0, storeShownMax);
+    return {
+      type: 'store',
+      entries: shown.map((key) => [key, state.get(key) ?? '']),
+      writers: shown.map((key) => this.#written.get(key)?.writer ?? null),
+      parts: shown.map((key) => partsOf(state.get(key) ?? '', this.#written.get(key))),
+      total: state.size,
+      clients: this.#service.clients.filter((client) => !this.#before.has(client)),
+    };
+  }
+
+  #noteTaken(command: StoreCommand, writer: MemberId): void {
+    this.#isNew = true;
+    if (!('value' in command)) return;
+    const { key, value } = command;
+    this.#noteWrite(key, [value], { ok: true, value }, writer);
+  }
+
+  #noteWrite(key: string, brought: string[], { value }: Result, writer: MemberId | null): void {
+    const isWhole = value !== null && brought.includes(value);
+    const before = isWhole ? [] : (this.#written.get(key)?.texts ?? []);
+    const added = (isWhole ? [value] : brought).map((text) => ({ text, writer }));
+    this.#written.delete(key);
+    this.#written.set(key, { writer, texts: [...before, ...added].slice(-textsMax) });
+    const [oldest] = this.#written.keys();
+    if (this.#written.size > storeShownMax && oldest !== undefined) this.#written.delete(oldest);
+  }
+}
+
+/**
+ * Finds the texts of commands in `value`, from its end. So nobody counts as the writer of what others wrote, whatever
+ * the command did: a rest that no command brought has no writer. Empty if the last writer wrote the whole value.
+ */
+function partsOf(value: string, history: KeyHistory | undefined): ValuePart[] {
+  const parts: ValuePart[] = [];
+  let end = value.length;
+  for (const { text, writer } of history?.texts.toReversed() ?? []) {
+    if (text === '' || !value.endsWith(text, end)) continue;
+    parts.unshift([text.length, writer]);
+    end -= text.length;
+  }
+  if (end > 0) parts.unshift([end, null]);
+  return parts.length === 1 && parts[0]?.[1] === (history?.writer ?? null) ? [] : parts;
+}

@@ -1,0 +1,147 @@
+/**
+ * Collects the trace of one replica into batches for the screens. A batch fits one frame. The next batch waits until
+ * the page has sent the last one and the screens have had time to read it.
+ *
+ * Of many routine events, a batch shows only the newest, and screens count the missing ones: a full trace of a busy
+ * replica took as much work as the replica itself. Notes of a replica (an election, a refusal) are not routine and are
+ * sent at once, unless the protocol makes such a note with every decision.
+ */
+import type { ProtocolOutline } from '#protocols/shared/contract/protocol.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { ExecutedDigest } from '#runtime/host/executed-digests.ts';
+import type { LogicalClock } from '#runtime/host/logical-clock.ts';
+import { MessageTally } from '#runtime/host/tally.ts';
+import { show } from '#runtime/host/trace-wire.ts';
+import type { TraceEvent } from '#runtime/host/trace.ts';
+import { packText } from '#runtime/host/packing.ts';
+import type { EpochSetting } from '../worker-messages.ts';
+
+/** One data-channel frame without its headers, in case compression does not make the text smaller. */
+const batchCharactersMax = 15_800;
+/** How fast a screen can read the text of each replica. A slow phone takes 10 ms to parse and check a full batch. */
+const charactersPerMs = 40;
+/** The few ids of writers and the names of a command's fields repeat. They cost little, so they do not delay a batch. */
+const repeatedText = /,"writer":"\w+"|"(?:batch|command|op|key|value)":/g;
+/**
+ * Batches a second that a screen gets in a large room, from all replicas together. Routine events then wait for the
+ * regular report. Without this limit, 31 tabs sent each other 4,000 batches a second for heartbeats alone.
+ */
+const batchesPerSecond = 16;
+/** Interval of the regular report of an idle replica, in ms, in a small and in a large room. */
+const aliveMs = { few: 1_000, many: 2_000 } as const;
+/** Shortest interval for following other replicas' pages, in ms, because a liar could start one with every message. */
+const followMs = 20;
+/** Notable events kept for the next batch: about as many as one batch can hold. */
+const notableMax = 128;
+/** Routine events in one batch. An idle room has fewer: 100 a second for five replicas in `fast`. */
+export const routineMax = 16;
+
+export class TracePublisher<M, S, N> {
+  readonly #protocol: ProtocolOutline<M, S, N>;
+  readonly #cluster: string;
+  readonly #voters: number;
+  readonly #incarnation: number;
+  readonly #tally: MessageTally<M>;
+  #notable: TraceEvent<M, N>[] = [];
+  #routine: TraceEvent<M, N>[] = [];
+  /** Whether something was written or executed since the last batch. */
+  #hasWork = false;
+  /** Length of the last batch. */
+  #characters = 0;
+
+  constructor(
+    protocol: ProtocolOutline<M, S, N>,
+    { cluster, voters }: Pick<EpochSetting, 'cluster' | 'voters'>,
+    incarnation: number,
+  ) {
+    this.#protocol = protocol;
+    this.#cluster = cluster;
+    this.#voters = voters.length;
+    this.#incarnation = incarnation;
+    this.#tally = new MessageTally(protocol.counts);
+  }
+
+  /** Time from the last batch until the next is due, in ms. */
+  get dueAfterMs(): number {
+    const isNotable = this.#notable.length > 0;
+    if (this.#voters > limits.smallRoomMax) {
+      return isNotable ? (this.#voters * 1_000) / batchesPerSecond : aliveMs.many;
+    }
+    if (isNotable) return 0;
+    return this.#hasWork ? this.#characters / charactersPerMs : aliveMs.few;
+  }
+
+  /** Whether screens lack nothing but heartbeats. */
+  get isLevel(): boolean {
+    return this.#notable.length === 0 && !this.#hasWork;
+  }
+
+  /**
+   * Time from the last batch, in ms, until a batch may follow the page of another replica. In a large room this does
+   * not happen, because screens could not read batches of all replicas at the same moment.
+   */
+  get followsAfterMs(): number {
+    const isLarge = this.#voters > limits.smallRoomMax;
+    const isEmpty = this.#notable.length + this.#routine.length === 0;
+    return isLarge || isEmpty ? this.dueAfterMs : followMs;
+  }
+
+  add(event: TraceEvent<M, N>): void {
+    this.#tally.add(event);
+    const routine = this.#isRoutine(event);
+    this.#hasWork ||= event.effects.some(({ type }) => type === 'persist' || type === 'apply');
+    const events = routine ? this.#routine : this.#notable;
+    events.push(event);
+    if (events.length > (routine ? routineMax : notableMax)) events.shift();
+  }
+
+  /** The bytes of one batch: as many waiting events as fit, and the replica's current state, which ends a page. */
+  nextBatch(
+    summary: ReplicaSummary,
+    { at, lamport, heard }: Pick<LogicalClock, 'lamport' | 'heard'> & { readonly at: number },
+    digests: readonly ExecutedDigest[] = [],
+  ): Uint8Array {
+    const head = JSON.stringify({
+      type: 'steps',
+      cluster: this.#cluster,
+      incarnation: this.#incarnation,
+      at,
+      lamport,
+      heard: Object.fromEntries(heard),
+      summary,
+      sent: this.#tally.totals,
+      ...(digests.length > 0 && { digests }),
+    });
+    let room = batchCharactersMax - head.length;
+    const shown: { readonly number: number; readonly text: string }[] = [];
+    /** Takes events in order until the batch is full; returns the rest. */
+    const fit = (events: readonly TraceEvent<M, N>[]): TraceEvent<M, N>[] => {
+      for (const [i, event] of events.entries()) {
+        const text = JSON.stringify(show(this.#protocol, event));
+        if (text.length > room) return events.slice(i);
+        room -= text.length + 1;
+        shown.push({ number: event.number, text });
+      }
+      return [];
+    };
+    this.#notable = fit(this.#notable);
+    // An event that is too large for any batch would block all later ones.
+    if (this.#notable.length > 0 && shown.length === 0) this.#notable.shift();
+    // If notable events are left over, they must come before any later event.
+    if (this.#notable.length === 0) fit(this.#routine.reverse());
+    this.#routine = [];
+    this.#hasWork = false;
+    shown.sort((a, b) => a.number - b.number);
+    const events = shown.map(({ text }) => text).join(',');
+    const batch = `${head.slice(0, -1)},"events":[${events}]}`;
+    this.#characters = batch.replaceAll(repeatedText, '').length;
+    return packText(batch);
+  }
+
+  #isRoutine({ cause, effects }: TraceEvent<M, N>): boolean {
+    if (cause.type === 'start' || cause.type === 'wake') return false;
+    const { events } = this.#protocol;
+    return effects.every((effect) => effect.type !== 'note' || events.isRoutine(effect.note));
+  }
+}

@@ -1,0 +1,27 @@
+/**
+ * The only way to a sandbox in a replica's worker. From then on the worker tells its page that it is alive, and
+ * `ReplicaMachine` ends it if it falls silent.
+ */
+import type { Sandbox } from '#protocols/shared/contract/sandbox.ts';
+import type { Platform } from '#runtime/platform/platform.ts';
+import { repeat } from '../clock.ts';
+
+const aliveEveryMs = 500;
+
+/** Returns a function that loads the sandbox once. It rejects if that fails; the next call then tries again. */
+export function watchedSandbox(platform: Platform, sayAlive: () => void): () => Promise<Sandbox> {
+  const load = async () => (await import('#runtime/sandbox/sandbox.ts')).loadSandbox();
+  let loading: Promise<Sandbox> | null = null;
+  return () =>
+    (loading ??= platform.load(load).then(
+      (sandbox) => {
+        sayAlive();
+        repeat(platform.clock, aliveEveryMs, sayAlive);
+        return sandbox;
+      },
+      (error: unknown) => {
+        loading = null;
+        throw error;
+      },
+    ));
+}

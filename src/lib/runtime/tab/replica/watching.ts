@@ -1,0 +1,49 @@
+/** Feeds the page's watches from the replica's store. The code for that is loaded only when somebody watches. */
+import type { Service } from '#protocols/shared/contract/service.ts';
+import type { ChangeFeed, WatchNews } from '#protocols/shared/programs/watch.ts';
+import type { TracedEffect } from '#runtime/host/trace.ts';
+import type { Platform } from '#runtime/platform/platform.ts';
+
+export class Watching {
+  /** A replica must not start before this resolves, or its watches would miss what it executes from its disk. */
+  loaded: Promise<void> = Promise.resolve();
+  readonly #platform: Platform;
+  readonly #tell: (news: WatchNews) => void;
+  #service: Service | null = null;
+  #createFeed: ((service: Service) => ChangeFeed) | null = null;
+  #feed: ChangeFeed | null = null;
+  #committed = 0;
+
+  constructor(platform: Platform, tell: (news: WatchNews) => void) {
+    this.#platform = platform;
+    this.#tell = tell;
+  }
+
+  /** Replaces the watched prefixes. If the code does not load, the watch is silent, and the replica goes on. */
+  set(prefixes: readonly string[]): void {
+    this.loaded = this.#platform
+      .load(() => import('#protocols/shared/programs/watch.ts'))
+      .then(
+        ({ ChangeFeed }) => {
+          const create = (service: Service): ChangeFeed =>
+            new ChangeFeed(service, { prefixes, committed: this.#committed }, this.#tell);
+          this.#createFeed = prefixes.length > 0 ? create : null;
+          if (this.#service) this.begin(this.#service);
+        },
+        () => this.#platform.warn('The code of watches did not load.'),
+      );
+  }
+
+  begin(service: Service): void {
+    this.#service = service;
+    service.onChange = null;
+    this.#feed = this.#createFeed?.(service) ?? null;
+  }
+
+  afterStep(effects: readonly TracedEffect<unknown, unknown>[]): void {
+    for (const effect of effects) {
+      if (effect.type === 'apply' || effect.type === 'restore') this.#committed = effect.index;
+    }
+    this.#feed?.afterStep(effects);
+  }
+}

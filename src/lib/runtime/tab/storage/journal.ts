@@ -1,0 +1,116 @@
+/**
+ * The journal of one replica in one epoch: numbered records of writes, in order. This file defines the records and how
+ * a journal is read; `disk.ts` handles the database.
+ *
+ * | field | meaning |
+ * |---|---|
+ * | number | one more than in the previous record; part of the database key |
+ * | base | number of the first record of this journal; a fold starts a new journal at a new base |
+ * | checksum | CRC-32 of cluster, base, number and body, so it also detects a moved record |
+ * | body | JSON text of the writes |
+ *
+ * A changed record, or a missing one at the start or in the middle, is detected. A missing record at the end looks like
+ * a write that never happened; there, we rely on the database's own transactions.
+ */
+import type { DurableState, Json, Write } from '#protocols/shared/contract/replica.ts';
+import { applyWrites, inKeyOrder } from '#runtime/host/storage.ts';
+import { crc32OfText } from './checksum.ts';
+
+export interface JournalRecord {
+  readonly base: number;
+  readonly checksum: number;
+  readonly body: string;
+}
+
+/** The position of a record. */
+export interface RecordPosition {
+  readonly cluster: string;
+  readonly base: number;
+  readonly number: number;
+}
+
+/**
+ * Characters of one body. Chromium stores values above 64 KiB as separate files. This makes a write 2 ms slower, and
+ * disk cleaners have deleted such files (MDN, IDBRequest.error, "large value read failure"). If one character is not
+ * Latin, each takes two bytes.
+ */
+export const bodyCharactersMax = 30_000;
+
+/** A longer journal is compacted when it is next read, because each record delays a start by about 10 µs. */
+export const recordsBeforeFold = 1_000;
+
+const checksumOf = ({ cluster, base, number }: RecordPosition, body: string): number =>
+  crc32OfText(`${cluster} ${base} ${number} ${body}`);
+
+export function sealRecord(place: RecordPosition, body: string): JournalRecord {
+  return { base: place.base, checksum: checksumOf(place, body), body };
+}
+
+/** Splits `writes`, in order, into bodies of at most {@link bodyCharactersMax}. A larger write gets its own body. */
+export function bodiesOf(writes: readonly Write[]): string[] {
+  const whole = JSON.stringify(writes);
+  if (whole.length <= bodyCharactersMax || writes.length <= 1) return [whole];
+  const bodies: string[] = [];
+  let pieces: string[] = [];
+  let characters = 2;
+  for (const write of writes) {
+    const piece = JSON.stringify(write);
+    if (pieces.length > 0 && characters + piece.length > bodyCharactersMax) {
+      bodies.push(`[${pieces.join(',')}]`);
+      pieces = [];
+      characters = 2;
+    }
+    pieces.push(piece);
+    characters += piece.length + 1;
+  }
+  bodies.push(`[${pieces.join(',')}]`);
+  return bodies;
+}
+
+/** The bodies of a journal that says the same as `durable` and nothing else. */
+export function foldedBodies(durable: DurableState): string[] {
+  return bodiesOf([...durable].map(([key, value]) => ({ type: 'put', key, value })));
+}
+
+export type JournalContents =
+  | {
+      readonly ok: true;
+      readonly durable: DurableState;
+      readonly base: number;
+      /** The number of the record to be written next. */
+      readonly next: number;
+    }
+  | { readonly ok: false; readonly error: string };
+
+/** Reads a journal from its first record on. `numbers[i]` belongs to `records[i]`; both are in ascending order. */
+export function parseJournal(
+  cluster: string,
+  numbers: readonly number[],
+  records: readonly unknown[],
+): JournalContents {
+  const state = new Map<string, Json>();
+  const base = numbers[0] ?? 0;
+  for (const [position, number] of numbers.entries()) {
+    if (number !== base + position) return damage(`record ${base + position} is missing`);
+    const record = records[position];
+    if (!isRecord(record)) return damage(`record ${number} cannot be read`);
+    if (record.checksum !== checksumOf({ cluster, base: record.base, number }, record.body))
+      return damage(`record ${number} was changed`);
+    if (record.base !== base) return damage(`the records before ${base} are missing`);
+    applyWrites(state, JSON.parse(record.body) as Write[]);
+  }
+  return { ok: true, durable: inKeyOrder(state), base, next: base + numbers.length };
+}
+
+function isRecord(value: unknown): value is JournalRecord {
+  if (typeof value !== 'object' || value === null) return false;
+  const { base, checksum, body } = value as Record<string, unknown>;
+  return typeof base === 'number' && typeof checksum === 'number' && typeof body === 'string';
+}
+
+function damage(what: string): JournalContents {
+  return {
+    ok: false,
+    error: `The disk of this seat is damaged (${what}). It is not used: a replica that forgot a vote could vote twice.`,
+  };
+}

@@ -1,0 +1,86 @@
+/**
+ * A connection to a seat's database that opens itself again. A browser may close a connection without an event, as
+ * iPhones do while a tab sleeps. The data is still there, and the next transaction fails before it has begun.
+ */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { Platform } from '#runtime/platform/platform.ts';
+import { openSeatDb, type OpenDbOutcome, type SeatDb } from './seat-db.ts';
+
+export type ConnectionOutcome =
+  | { readonly ok: true; readonly connection: SeatConnection }
+  | Extract<OpenDbOutcome, { ok: false }>;
+
+/** Whether `error` says that a transaction could not begin, because its connection is closed. */
+export const isClosedError = (error: unknown): boolean =>
+  error instanceof Error && error.name === 'InvalidStateError';
+
+export class SeatConnection {
+  #db: SeatDb;
+  readonly #open: () => Promise<OpenDbOutcome>;
+  readonly #gone: (why: string) => void;
+  /** Whether it was closed on purpose, or its database is gone. */
+  #isOver = false;
+  #reopening: Promise<boolean> | null = null;
+
+  private constructor(db: SeatDb, open: () => Promise<OpenDbOutcome>, gone: (why: string) => void) {
+    this.#db = db;
+    this.#open = open;
+    this.#gone = gone;
+  }
+
+  /** The parameters are those of {@link openSeatDb}. */
+  static async open(
+    platform: Platform,
+    member: MemberId,
+    purpose: 'create' | 'existing',
+    gone: (why: string) => void = () => undefined,
+  ): Promise<ConnectionOutcome> {
+    let connection: SeatConnection | null = null;
+    const end = (why: string): void => {
+      connection?.close();
+      gone(why);
+    };
+    const opened = await openSeatDb(platform, member, purpose, end);
+    if (!opened.ok) return opened;
+    const again = () => openSeatDb(platform, member, 'existing', end);
+    connection = new SeatConnection(opened.db, again, end);
+    return { ok: true, connection };
+  }
+
+  get db(): SeatDb {
+    return this.#db;
+  }
+
+  /** Runs `work`, which begins one transaction. If that finds the connection closed, it runs again on a new one. */
+  async use<T>(work: (db: SeatDb) => Promise<T>): Promise<T> {
+    try {
+      return await work(this.#db);
+    } catch (error) {
+      if (!isClosedError(error) || !(await this.reopen())) throw error;
+      return work(this.#db);
+    }
+  }
+
+  /** Resolves to whether there is a new connection. */
+  reopen(): Promise<boolean> {
+    return (this.#reopening ??= this.#reopen().finally(() => (this.#reopening = null)));
+  }
+
+  close(): void {
+    this.#isOver = true;
+    this.#db.close();
+  }
+
+  async #reopen(): Promise<boolean> {
+    if (this.#isOver) return false;
+    const opened = await this.#open();
+    if (!opened.ok) {
+      if (opened.lost) this.#gone(opened.error);
+      return false;
+    }
+    this.#db.close();
+    this.#db = opened.db;
+    if (this.#isOver) this.close();
+    return !this.#isOver;
+  }
+}

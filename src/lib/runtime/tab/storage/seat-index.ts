@@ -1,0 +1,52 @@
+/**
+ * Notes about seats outside their databases: the seat of this tab in each room, and a list of all seats, for browsers
+ * that cannot list their databases. Both are only hints.
+ */
+import { isMemberId, type MemberId } from '#protocols/shared/contract/ids.ts';
+import { reportedSeats } from './seat-db.ts';
+import type { PagePlatform } from '#runtime/platform/platform.ts';
+
+const tabPrefix = 'synod-seat-in/';
+const indexKey = 'synod-seats';
+
+/** The seat this tab last held in `room`. */
+export function seatOfTab({ tabNotes }: PagePlatform, room: string): MemberId | null {
+  const id = tabNotes.get(tabPrefix + room) ?? '';
+  return isMemberId(id) ? id : null;
+}
+
+export function setSeatOfTab({ tabNotes }: PagePlatform, room: string, member: MemberId): void {
+  tabNotes.set(tabPrefix + room, member);
+}
+
+/** Makes this tab forget every room in which it held `member`. */
+export function dropSeatOfTab({ tabNotes }: PagePlatform, member: MemberId): void {
+  for (const key of tabNotes.keys()) {
+    if (key.startsWith(tabPrefix) && tabNotes.get(key) === member) tabNotes.drop(key);
+  }
+}
+
+/** Every seat of this browser, by its databases (if the browser lists them) and by this index. */
+export async function allSeats(platform: PagePlatform): Promise<MemberId[]> {
+  const reported = await reportedSeats(platform);
+  return reported ?? indexedSeats(platform);
+}
+
+export function addToIndex(platform: PagePlatform, member: MemberId): void {
+  writeIndex(platform, [...new Set([...indexedSeats(platform), member])]);
+}
+
+export function dropFromIndex(platform: PagePlatform, member: MemberId): void {
+  writeIndex(
+    platform,
+    indexedSeats(platform).filter((other) => other !== member),
+  );
+}
+
+function indexedSeats({ browserNotes }: PagePlatform): MemberId[] {
+  return (browserNotes.get(indexKey) ?? '').split(' ').filter(isMemberId);
+}
+
+function writeIndex({ browserNotes }: PagePlatform, members: readonly MemberId[]): void {
+  browserNotes.set(indexKey, members.join(' '));
+}

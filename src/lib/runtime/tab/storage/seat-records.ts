@@ -1,0 +1,142 @@
+/**
+ * The page's access to the `identity` store of a seat's database. One record holds the seat's own facts, so that they
+ * change together. Beside it are small records of the room, such as the genesis chain. Every write is strict: once
+ * acknowledged, it survives a crash of the machine.
+ */
+import * as v from 'valibot';
+import { isMemberId, type MemberId } from '#protocols/shared/contract/ids.ts';
+import type { Json } from '#protocols/shared/contract/replica.ts';
+import type { PersistOutcome } from '#runtime/host/storage.ts';
+import { storageSentence, type SeatDb } from './seat-db.ts';
+import type { Platform } from '#runtime/platform/platform.ts';
+import { SeatConnection } from './seat-connection.ts';
+
+const counter = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const hexKey = v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/));
+
+const factsSchema = v.object({
+  id: v.custom<MemberId>((value) => typeof value === 'string' && isMemberId(value)),
+  /** Hex of the 32-byte seed and of the 32-byte public key. */
+  secretKey: hexKey,
+  publicKey: hexKey,
+  name: v.string(),
+  /** Code of the room. */
+  room: v.string(),
+  /** `removed`: the facilitator removed it, and the room no longer admits this key. */
+  role: v.picklist(['member', 'facilitator', 'bot', 'removed']),
+  /** Number of page loads with this seat so far. */
+  pageIncarnation: counter,
+  /** Number of starts of this seat's replicas so far, in all epochs. */
+  replicaIncarnation: counter,
+  /** Milliseconds since 1970, by this machine's clock. `lastSeen`: when a page last took the seat. */
+  createdAt: counter,
+  lastSeen: counter,
+});
+
+/** The stored facts of a seat. */
+export type SeatFacts = Readonly<v.InferOutput<typeof factsSchema>>;
+
+export type RecordsOutcome =
+  | { readonly ok: true; readonly records: SeatRecords; readonly facts: SeatFacts }
+  | { readonly ok: false; readonly lost: boolean; readonly error: string };
+export type UpdateOutcome =
+  | { readonly ok: true; readonly facts: SeatFacts }
+  | { readonly ok: false; readonly error: string };
+export type GetOutcome =
+  /** `undefined`: never written. */
+  | { readonly ok: true; readonly value: Json | undefined }
+  | { readonly ok: false; readonly error: string };
+
+const factsKey = 'seat';
+const recordKey = (key: string): string => `record/${key}`;
+const strict = { durability: 'strict' } as const;
+
+export class SeatRecords {
+  readonly #connection: SeatConnection;
+
+  private constructor(connection: SeatConnection) {
+    this.#connection = connection;
+  }
+
+  /** Creates the database of a new seat. A seat with that id must not exist. */
+  static async create(
+    platform: Platform,
+    facts: SeatFacts,
+    gone?: (why: string) => void,
+  ): Promise<RecordsOutcome> {
+    const opened = await SeatConnection.open(platform, facts.id, 'create', gone);
+    if (!opened.ok) return opened;
+    const records = new SeatRecords(opened.connection);
+    try {
+      const transaction = opened.connection.db.transaction('identity', 'readwrite', strict);
+      await Promise.all([transaction.store.add(facts, factsKey), transaction.done]);
+      return { ok: true, records, facts };
+    } catch (error) {
+      records.close();
+      return { ok: false, lost: false, error: storageSentence(error) };
+    }
+  }
+
+  /** @param gone called once if the database is deleted or cleared while open here. */
+  static async open(
+    platform: Platform,
+    member: MemberId,
+    gone?: (why: string) => void,
+  ): Promise<RecordsOutcome> {
+    const opened = await SeatConnection.open(platform, member, 'existing', gone);
+    if (!opened.ok) return opened;
+    const records = new SeatRecords(opened.connection);
+    try {
+      const facts = factsOf(member, await opened.connection.db.get('identity', factsKey));
+      if (facts) return { ok: true, records, facts };
+      records.close();
+      return { ok: false, lost: true, error: 'The key of this seat cannot be read any more.' };
+    } catch (error) {
+      records.close();
+      return { ok: false, lost: false, error: storageSentence(error) };
+    }
+  }
+
+  /** Reads, changes and writes the facts in one transaction. */
+  update(change: (facts: SeatFacts) => SeatFacts): Promise<UpdateOutcome> {
+    return this.#use(async (db): Promise<UpdateOutcome> => {
+      const transaction = db.transaction('identity', 'readwrite', strict);
+      const parsed = v.safeParse(factsSchema, await transaction.store.get(factsKey));
+      if (!parsed.success) return { ok: false, error: 'The key of this seat cannot be read.' };
+      const facts = change(parsed.output);
+      await Promise.all([transaction.store.put(facts, factsKey), transaction.done]);
+      return { ok: true, facts };
+    });
+  }
+
+  get(key: string): Promise<GetOutcome> {
+    return this.#use(
+      async (db) => ({ ok: true, value: await db.get('identity', recordKey(key)) }) as const,
+    );
+  }
+
+  put(key: string, value: Json): Promise<PersistOutcome> {
+    return this.#use(async (db) => {
+      const transaction = db.transaction('identity', 'readwrite', strict);
+      const written = transaction.store.put(value, recordKey(key));
+      transaction.commit();
+      await Promise.all([written, transaction.done]);
+      return { ok: true } as const;
+    });
+  }
+
+  #use<T>(work: (db: SeatDb) => Promise<T>): Promise<T | { ok: false; error: string }> {
+    return this.#connection
+      .use(work)
+      .catch((error: unknown) => ({ ok: false, error: storageSentence(error) }));
+  }
+
+  close(): void {
+    this.#connection.close();
+  }
+}
+
+function factsOf(member: MemberId, record: unknown): SeatFacts | null {
+  const parsed = v.safeParse(factsSchema, record);
+  return parsed.success && parsed.output.id === member ? parsed.output : null;
+}

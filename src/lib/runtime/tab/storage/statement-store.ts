@@ -1,0 +1,134 @@
+/**
+ * Stores the signed statements that a replica has seen, on the disk of its seat. So a crash loses at most the last
+ * second. The protocol does not depend on them. So writes are relaxed and failures are ignored. Statements that are
+ * read back are checked like those of other replicas.
+ */
+import * as v from 'valibot';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
+import { SeatConnection } from './seat-connection.ts';
+import type { Platform } from '#runtime/platform/platform.ts';
+
+/** Stored records; a new one replaces the oldest. */
+export const recordsMax = 16;
+/** Statements in one record. All records together hold as many as a replica keeps in memory. */
+export const statementsPerRecordMax = limits.statementsArchivedMax / recordsMax;
+/** Characters of one record, unless a single statement is longer. */
+const recordCharactersMax = 524_288;
+
+const recordSchema = v.object({ number: v.pipe(v.number(), v.safeInteger()), body: v.string() });
+
+export class StatementStore {
+  readonly #platform: Platform;
+  readonly #member: MemberId;
+  readonly #cluster: string;
+  readonly #statement: v.GenericSchema<unknown, Signed>;
+  #connection: SeatConnection | null = null;
+  /** Number of the next record. */
+  #next = 0;
+  /** Statements since the last record, by signature. */
+  #heard = new Map<string, Signed>();
+  /** Signatures in the last record, to skip repetitions: most come within a second. */
+  #written: ReadonlySet<string> = new Set();
+
+  /** @param statement schema of the protocol's signed statements */
+  constructor(
+    platform: Platform,
+    member: MemberId,
+    cluster: string,
+    statement: v.GenericSchema<unknown, Signed>,
+  ) {
+    this.#platform = platform;
+    this.#member = member;
+    this.#cluster = cluster;
+    this.#statement = statement;
+  }
+
+  /**
+   * Statements of earlier incarnations in this epoch, oldest first; empty if unreadable. Deletes those of other epochs.
+   */
+  async load(): Promise<Signed[]> {
+    const opened = await SeatConnection.open(this.#platform, this.#member, 'existing');
+    if (!opened.ok) return [];
+    this.#connection = opened.connection;
+    try {
+      const transaction = opened.connection.db.transaction('statements', 'readwrite');
+      const { store } = transaction;
+      for (const key of await store.getAllKeys()) {
+        if (key[0] !== this.#cluster) void store.delete(key);
+      }
+      const records = (await store.getAll()).flatMap((record) => {
+        const parsed = v.safeParse(recordSchema, record);
+        return parsed.success ? [parsed.output] : [];
+      });
+      await transaction.done;
+      records.sort((a, b) => a.number - b.number);
+      this.#next = (records.at(-1)?.number ?? -1) + 1;
+      return records.flatMap(({ body }) => this.#read(body));
+    } catch {
+      return [];
+    }
+  }
+
+  /** Adds a statement to the next record. */
+  readonly keep = (statement: Signed): void => {
+    const { signature } = statement;
+    if (this.#heard.has(signature) || this.#written.has(signature)) return;
+    this.#heard.set(signature, statement);
+    if (this.#heard.size <= statementsPerRecordMax) return;
+    for (const oldest of this.#heard.keys()) {
+      this.#heard.delete(oldest);
+      break;
+    }
+  };
+
+  /** Writes the new statements. Resolves when this is done or has failed. */
+  async flush(): Promise<void> {
+    const connection = this.#connection;
+    if (!connection || this.#heard.size === 0) return;
+    const heard = [...this.#heard.values()];
+    this.#written = new Set(this.#heard.keys());
+    this.#heard = new Map();
+    const number = this.#next++;
+    const record = { number, body: bodyOf(heard) };
+    try {
+      await connection.use(async (db) => {
+        const options = { durability: 'relaxed' } as const;
+        const transaction = db.transaction('statements', 'readwrite', options);
+        const put = transaction.store.put(record, [this.#cluster, number % recordsMax]);
+        transaction.commit();
+        await Promise.all([put, transaction.done]);
+      });
+    } catch {
+      // Ignored: a full disk stops the replica elsewhere. Here, it only means missing statements after a crash.
+    }
+  }
+
+  #read(body: string): Signed[] {
+    let value: unknown;
+    try {
+      value = JSON.parse(body);
+    } catch {
+      return [];
+    }
+    if (!Array.isArray(value)) return [];
+    return value.flatMap((one: unknown) => {
+      const parsed = v.safeParse(this.#statement, one);
+      return parsed.success ? [parsed.output] : [];
+    });
+  }
+}
+
+/** The newest of `statements` that fit one record, oldest first. */
+function bodyOf(statements: readonly Signed[]): string {
+  const pieces: string[] = [];
+  let characters = 0;
+  for (const statement of [...statements].reverse()) {
+    const piece = JSON.stringify(statement);
+    characters += piece.length + 1;
+    if (pieces.length > 0 && characters > recordCharactersMax) break;
+    pieces.unshift(piece);
+  }
+  return `[${pieces.join(',')}]`;
+}

@@ -1,0 +1,294 @@
+/** The messages between the page and its workers. Bytes are transferred, never copied. */
+import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
+import type {
+  DecisionCertificate,
+  SlotDigest,
+  Evidence,
+} from '#protocols/shared/kit/evidence/evidence.ts';
+import type { Signed, SigningDomain } from '#protocols/shared/kit/signatures/signed.ts';
+import type { ClientMessage, ReadMode, Result, Served } from '#protocols/shared/contract/client.ts';
+import type { Command } from '#protocols/shared/contract/commands.ts';
+import type { DeviceSettings } from '#runtime/controls/actions.ts';
+import type { Unstored } from '#runtime/host/disk-cache.ts';
+import type { AddressedReply } from '#runtime/host/environment.ts';
+import type { ClientId, MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { ExecutedSlot } from '#protocols/shared/contract/protocol.ts';
+import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
+import type { ServiceSnapshot } from '#protocols/shared/contract/service.ts';
+import type { Timing } from '#protocols/shared/contract/timing.ts';
+import type { BatchSummary } from '#protocols/shared/contract/summary.ts';
+import type { FileFailure } from '#protocols/shared/contract/sandbox.ts';
+import type { ComparedStep } from '#runtime/lie/comparison.ts';
+import type { WatchNews } from '#protocols/shared/programs/watch.ts';
+import type { Receipt } from './window.ts';
+import type { Section } from '#runtime/mesh/transport.ts';
+import type { HistoryPage } from './client/client-history.ts';
+import type { Deal } from '#runtime/host/crypto/threshold-bls.ts';
+import type { LoadOptions } from './client/load.ts';
+import type { HandStep, WaitingInput } from './replica/waiting.ts';
+import type { RoomProtocolName } from '#protocols/registry.ts';
+import type { Stoppers } from './replica/stops.ts';
+
+/** The epoch of a replica or a client. */
+export interface EpochSetting {
+  /** First 16 hex digits of the genesis digest. */
+  readonly cluster: string;
+  /** The full digest: 64 hex digits. Signatures cover it, and the epoch. */
+  readonly genesis: string;
+  /** From 1. */
+  readonly number: number;
+  readonly protocol: RoomProtocolName;
+  readonly voters: readonly ReplicaId[];
+  /** Public keys of `voters`, in their order: 64 hex digits each. */
+  readonly keys: readonly string[];
+  /** Their keys for signature shares, 192 hex digits each; empty in protocols without shares. */
+  readonly shareKeys: readonly string[];
+  /** Only in protocols with threshold keys. */
+  readonly deal?: Deal;
+  readonly timing: Timing;
+  /** The planted bug of its replicas, from the protocol's harness; `null`: none. */
+  readonly bug: string | null;
+  /** The names of the protocol's switches that are on. */
+  readonly switches: readonly string[];
+}
+
+/** The person has changed how the device works. Both workers get all of its settings. */
+interface DeviceChange {
+  readonly type: 'device';
+  readonly device: DeviceSettings;
+}
+
+export type ToReplica =
+  | {
+      readonly type: 'boot';
+      readonly self: ReplicaId;
+      /** The 32-byte seed of its Ed25519 key. */
+      readonly secretKey: Uint8Array;
+      readonly epoch: EpochSetting;
+      /** The state the epoch starts from; `null` for an empty one. */
+      readonly base: ServiceSnapshot | null;
+      /** Number of starts of this seat's replicas, including this one; durable before it is used. */
+      readonly incarnation: number;
+      /** The student's file that it runs; `null` under a built-in protocol. */
+      readonly source: string | null;
+      readonly frozen: boolean;
+      readonly device: DeviceSettings;
+    }
+  | DeviceChange
+  | { readonly type: 'section'; readonly from: MemberId; readonly section: Section }
+  /** Who may end the epoch from now on. Before the first such message, nobody may. */
+  | { readonly type: 'stoppers'; readonly stoppers: Stoppers }
+  /** The prefixes of the keys whose changes the page wants from now on. It may come before `boot`. */
+  | { readonly type: 'watch'; readonly prefixes: readonly string[] }
+  /** A direct connection to the client worker of the same tab. */
+  | { readonly type: 'client'; readonly port: MessagePort }
+  | { readonly type: 'pause' | 'wake' | 'freeze' | 'unfreeze' | 'stopRecording' }
+  | Exclude<HandStep, { readonly type: 'retry' }>
+  /** An instruction from the replica's user. */
+  | { readonly type: 'operate'; readonly operation: OperatorRequest }
+  /** Sets its lies from now on. An empty list makes it honest; earlier lies are not taken back. */
+  | { readonly type: 'behave'; readonly behaviours: readonly Behaviour[] }
+  /** Asks for a {@link Testimony}: about one slot, or `null`: everything. */
+  | { readonly type: 'testify'; readonly slot: SlotDigest | null }
+  /** Asks for a batch of trace now, because screens that were cut off may hear this replica again. */
+  | { readonly type: 'traceWanted' }
+  /** The last batch has been given to the links; the next may come. */
+  | { readonly type: 'traceTaken' };
+
+/** Sections for members, in the mesh's format. */
+export interface Dispatch {
+  readonly to: readonly MemberId[];
+  readonly sections: readonly Section[];
+}
+
+/** Signed statements that a replica has seen, so that others can check them. */
+export interface Testimony {
+  /** The slot that it was asked about. */
+  readonly slot: SlotDigest | null;
+  /** All stored statements that it signed or verified; empty if it was asked about one slot. */
+  readonly statements: readonly Signed[];
+  /** Certificates from the votes that it knows. */
+  readonly certificates: readonly DecisionCertificate[];
+}
+
+/** A message as its sender's own screen shows it. */
+export interface ToldMessage {
+  /** The receivers, or the sender of a received message. Clients appear as their members. */
+  readonly with: readonly MemberId[];
+  readonly name: string;
+  /** `view 0, n 3, digest 1f3a…`. */
+  readonly text: string;
+  /** The commands in it; without a log, its value as a label. Absent if it has neither. */
+  readonly carries?: BatchSummary;
+}
+
+/** One lie, for the liar's own screen. */
+export interface LieShown {
+  /** Its number on the menu. */
+  readonly what: string;
+  /** Messages that an honest replica would have sent in this step, and that were not sent. */
+  readonly instead: readonly ToldMessage[];
+  readonly sent: readonly ToldMessage[];
+  /** Received messages that the liar ignored or changed. */
+  readonly heard: readonly ToldMessage[];
+  readonly taken: readonly ToldMessage[];
+}
+
+/** What a lie that this tab's person has written has done. */
+export interface OwnLieReport {
+  readonly source: string;
+  /** The newest steps in which it has changed a message, at most {@link liesShownMax}, oldest first. */
+  readonly sent: readonly ComparedStep[];
+  /** Why it has ended by itself. */
+  readonly failure: FileFailure | null;
+}
+
+export type FromReplica =
+  /** `sent` has only steps since the last such message. */
+  | ({ readonly type: 'ownLie' } & OwnLieReport)
+  /** The statements that this replica holds prove that somebody lied. */
+  | { readonly type: 'evidence'; readonly evidence: Evidence }
+  | ({ readonly type: 'testimony' } & Testimony)
+  /** The newest lies since the last message, at most {@link liesShownMax}; `total`: all lies of this incarnation. */
+  | { readonly type: 'lies'; readonly lies: readonly LieShown[]; readonly total: number }
+  /** In a frozen room, at each change; `null` when the freeze has ended. */
+  | { readonly type: 'waiting'; readonly waiting: WaitingInput | null }
+  /** What a lying disk keeps in memory, at each change. The first comes before any message that relies on a kept write. */
+  | { readonly type: 'unstored'; readonly unstored: Unstored | null }
+  /** The disk was read and the core started. */
+  | { readonly type: 'booted' }
+  /** Answers each `behave`, once its lies are in force or have failed to load. */
+  | { readonly type: 'behaved' }
+  /** The code of the lies that were ordered last did not load, so the replica tells none of them. */
+  | { readonly type: 'liesMissing' }
+  /** The replica stopped. `damaged`: its disk can never be used again. `line`: of the file that has failed. */
+  | {
+      readonly type: 'halted';
+      readonly why: string;
+      readonly damaged: boolean;
+      readonly line?: number;
+    }
+  /** A worker that has a sandbox says this several times a second. */
+  | { readonly type: 'alive' }
+  /** What its file has printed since the last such message: at most the newest {@link printsKeptMax} lines. */
+  | { readonly type: 'prints'; readonly lines: readonly string[] }
+  /** Messages for others, if any, and the lines of this incarnation's recording up to the steps that sent them. */
+  | { readonly type: 'send'; readonly dispatches: readonly Dispatch[]; readonly recorded: string }
+  | { readonly type: 'trace'; readonly bytes: Uint8Array }
+  /** The most recently written entries, newest first. The store has `total` entries. */
+  | {
+      readonly type: 'store';
+      readonly entries: readonly (readonly [key: string, value: string])[];
+      /** Who wrote each of `entries` last; `null` if the entry came with a snapshot. */
+      readonly writers: readonly (MemberId | null)[];
+      /** For each of `entries` the parts of its value, in order; none if its last writer wrote all of it. */
+      readonly parts: readonly (readonly ValuePart[])[];
+      readonly total: number;
+      /** Clients whose commands it has executed in this epoch. */
+      readonly clients: readonly ClientId[];
+    }
+  /** The epoch's `stop` was executed at `index`. The next epoch may start from `snapshot`. */
+  | {
+      readonly type: 'ended';
+      readonly index: number;
+      readonly digest: string;
+      readonly snapshot: ServiceSnapshot;
+    }
+  | ({ readonly type: 'watched' } & WatchNews)
+  /** Slots executed since the last such message, oldest first. */
+  | { readonly type: 'executed'; readonly slots: readonly ExecutedSlot[] }
+  | Receipt
+  | Refused;
+
+/** A message of a member was dropped. `lie`: a lie of the menu or a race can cause this; `invalid`: nothing honest. */
+export interface Refused {
+  readonly type: 'refused';
+  readonly from: MemberId;
+  readonly as: 'invalid' | 'lie';
+}
+
+/** Lies shown at a time, because a flood of them would fill the liar's screen. */
+export const liesShownMax = 12;
+
+/** Lines of a file's `console.log` that its own screen keeps. */
+export const printsKeptMax = 100;
+
+export type ToClient =
+  | {
+      readonly type: 'boot';
+      readonly self: ClientId;
+      /** The key of the client's member. */
+      readonly secretKey: Uint8Array;
+      readonly epoch: EpochSetting;
+      /** What its signatures cover; `null` if it does not sign. The page looks these up, so the worker loads no protocol. */
+      readonly domain: SigningDomain | null;
+      readonly backupsWatchRequests: boolean;
+      /** Set if the client stamps its commands with the time of day. */
+      readonly isStamping?: boolean;
+      readonly repliesNeeded: number;
+      readonly quorum: number;
+    }
+  | DeviceChange
+  /** The direct connection to the tab's own replica; `null` if it does not run. */
+  | { readonly type: 'replica'; readonly port: MessagePort | null }
+  | { readonly type: 'submit'; readonly id: number; readonly command: Command }
+  /** News of the tab's own replica. */
+  | { readonly type: 'replicaPaused' | 'replicaWoke' }
+  /** In a frozen room, the client sends commands again only at `retry`. */
+  | { readonly type: 'freeze' | 'unfreeze' | 'retry' }
+  /** A `get` without a log entry. */
+  | {
+      readonly type: 'query';
+      readonly id: number;
+      readonly key: string;
+      readonly read: ReadMode;
+    }
+  /** Runs a load, as in a benchmark. Its commands are not reported one by one. */
+  | ({ readonly type: 'load' } & LoadOptions)
+  | { readonly type: 'reply'; readonly from: ReplicaId; readonly bytes: Uint8Array }
+  /** Requests the recorded history, from operation `first` on. */
+  | { readonly type: 'history'; readonly id: number; readonly first: number };
+
+export type FromClient =
+  | { readonly type: 'history'; readonly id: number; readonly page: HistoryPage }
+  | { readonly type: 'send'; readonly dispatches: readonly Dispatch[] }
+  | {
+      readonly type: 'settled';
+      readonly id: number;
+      /** How a `get` was served; `log` for every other command. */
+      readonly served: Served;
+      readonly index: number;
+      readonly result: Result;
+      /** Whether a quorum answered before the command was committed. */
+      readonly tentative: boolean;
+      /** Milliseconds in the worker from the command to its result. */
+      readonly latencyMs: number;
+    }
+  | { readonly type: 'loaded'; readonly report: LoadReport }
+  | Receipt
+  | Refused;
+
+/** The measurements of a load. Latencies in ms, in the client worker from the command to its result. */
+export interface LoadReport {
+  readonly commands: number;
+  readonly elapsedMs: number;
+  readonly p50: number;
+  readonly p99: number;
+}
+
+/** Messages between the two workers of one tab: typed values, because both ends are this program. */
+export type LineToReplica = readonly ClientMessage[];
+export type LineToClient = readonly AddressedReply[];
+
+/** A part of a value: its length in characters, and who wrote it; `null` if that is unknown. */
+export type ValuePart = readonly [characters: number, writer: MemberId | null];
+
+/** The buffers that move to the page with `message`, and are empty in the worker afterwards. */
+export function transferable(message: FromReplica): Transferable[] {
+  if (message.type === 'trace') return [message.bytes.buffer as ArrayBuffer];
+  if (message.type !== 'send') return [];
+  const buffers = message.dispatches.flatMap(({ sections }) =>
+    sections.map(({ bytes }) => bytes.buffer as ArrayBuffer),
+  );
+  return [...new Set(buffers)];
+}

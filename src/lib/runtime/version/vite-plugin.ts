@@ -1,0 +1,78 @@
+/**
+ * Lists the files of the build that only somebody who writes or runs code needs: the editor, TypeScript, the judge and
+ * the sandbox. They are larger than all the rest, so the browser's copy gets them only when they are used.
+ */
+import { posix } from 'node:path';
+import type { Plugin, Rolldown } from 'vite';
+
+/** A lazy import of one of these modules begins such a part. What the rest imports statically stays in the copy. */
+const onDemand =
+  /\/src\/(routes\/code|lib\/(runtime\/sandbox|features\/own-code))\/|\/watched-sandbox\.ts$/;
+
+/** SvelteKit wraps each page in a module of its own, so there the chunk's other modules say which page it is. */
+function beginsPart({ facadeModuleId, moduleIds }: Rolldown.OutputChunk): boolean {
+  const isPage = facadeModuleId?.includes('/.svelte-kit/generated/') ?? false;
+  return (isPage ? moduleIds : [facadeModuleId ?? '']).some((id) => onDemand.test(id));
+}
+
+/** The bundler frees its own objects at the end of each worker's build. */
+const outlineOf = (chunk: Rolldown.OutputChunk) => ({
+  isEntry: chunk.isEntry,
+  beginsPart: beginsPart(chunk),
+  code: chunk.code,
+  atOnce: [...chunk.imports, ...(chunk.viteMetadata?.importedCss ?? [])],
+  later: [...chunk.dynamicImports],
+});
+type Chunk = ReturnType<typeof outlineOf>;
+
+/** @returns a plugin for the page's build, and one for the builds of its workers */
+export function onDemandPlugins(): { page: Plugin; worker: Plugin } {
+  /** The chunks of the page and of all workers, by their paths. */
+  const chunks = new Map<string, Chunk>();
+
+  function collect(bundle: Rolldown.OutputBundle): void {
+    for (const file of Object.values(bundle)) {
+      if (file.type === 'chunk') chunks.set(file.fileName, outlineOf(file));
+    }
+  }
+
+  /** The files that `chunk` may load, except for the beginnings of those parts. `assets` are found by their names. */
+  function neededBy(chunk: Chunk, assets: readonly string[]): string[] {
+    const lazy = chunk.later.filter((path) => !chunks.get(path)?.beginsPart);
+    const named = assets.filter((path) => chunk.code.includes(posix.basename(path)));
+    return [...chunk.atOnce, ...lazy, ...named];
+  }
+
+  const page: Plugin = {
+    name: 'synod-on-demand',
+    apply: 'build',
+    applyToEnvironment: ({ name }) => name === 'client',
+    generateBundle: {
+      // Vite adds the workers and the style sheets in its own plugins.
+      order: 'post',
+      handler(_options, bundle) {
+        collect(bundle);
+        const paths = Object.keys(bundle).filter((path) => path.includes('/immutable/'));
+        const assets = paths.filter(
+          (path) =>
+            path.endsWith('.wasm') || (path.includes('/workers/') && chunks.get(path)?.isEntry),
+        );
+        const entries = Object.values(bundle).filter(
+          (file) => file.type === 'chunk' && file.isEntry && !beginsPart(file),
+        );
+        const needed = new Set(entries.map(({ fileName }) => fileName));
+        for (const path of needed) {
+          const chunk = chunks.get(path);
+          for (const other of chunk ? neededBy(chunk, assets) : []) needed.add(other);
+        }
+        const source = JSON.stringify(paths.filter((path) => !needed.has(path)));
+        this.emitFile({ type: 'asset', fileName: '_app/on-demand.json', source });
+      },
+    },
+  };
+  const worker: Plugin = {
+    name: 'synod-on-demand-workers',
+    generateBundle: { order: 'post', handler: (_options, bundle) => collect(bundle) },
+  };
+  return { page, worker };
+}

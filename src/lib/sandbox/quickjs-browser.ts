@@ -1,9 +1,0 @@
-/** `#quickjs` in a browser. */
-import address from '@jitl/quickjs-wasmfile-release-sync/wasm?url';
-import { notLoaded } from '#lib/version/missing-parts.ts';
-
-export default async function fetchQuickJs(): Promise<Uint8Array> {
-  const response = await fetch(address).catch(() => null);
-  if (!response?.ok) throw new Error(notLoaded);
-  return new Uint8Array(await response.arrayBuffer());
-}

@@ -1,0 +1,163 @@
+/** The addresses of this page, its signaling server and its rooms. */
+import {
+  rendezvousAt,
+  type Rendezvous,
+  type RendezvousOutcome,
+  type PeerPlace,
+  peerPlaceSchema,
+} from '#runtime/room/entry/rendezvous.ts';
+import type { Visit } from '#runtime/room/entry/room-entry.ts';
+import * as v from 'valibot';
+import { parseCode } from '#signaling/rules/messages.ts';
+import { isMemberId, type MemberId } from '#protocols/shared/contract/ids.ts';
+import type { PagePlatform } from '#runtime/platform/platform.ts';
+
+type Page = Pick<PagePlatform, 'href' | 'fetch'>;
+
+/** The room that a link leads to. */
+export interface RoomLink {
+  readonly code: string;
+  /** The founder's id: the tab enters no other founder's room, and the server never slows it. `null`: as if typed. */
+  readonly founder: MemberId | null;
+}
+
+export const linkTo = ({ code, session }: Pick<Visit, 'code' | 'session'>): RoomLink => ({
+  code,
+  founder: session.options.founder,
+});
+
+/** Short, because it makes the QR code denser. */
+const founderParameter = 'f';
+
+/** Query parameters of an invitation to a room with a PeerServer. */
+const serverParameter = 'peers';
+const iceParameter = 'ice';
+const deviceParameter = 'device';
+
+/** The address of the signaling server that belongs to this page's server. */
+export function signalUrl(page: Page): string {
+  const url = new URL('signal', pageUrl(page));
+  url.protocol = url.protocol === 'https:' ? 'wss:' : 'ws:';
+  return url.href;
+}
+
+/** How the tabs of a room find each other: by the PeerServer `place`, or by the page's own server for `null`. */
+export function rendezvousFor(
+  page: Page,
+  place: PeerPlace | null,
+): RendezvousOutcome | { ok: true; rendezvous: Rendezvous } {
+  if (place !== null) return rendezvousAt(place, pageUrl(page));
+  return { ok: true, rendezvous: { via: 'server', url: signalUrl(page) } };
+}
+
+/** The part of the page's address after `#` that leads into a room, or to a screen that watches it. */
+export function roomHash(
+  { code, founder }: RoomLink,
+  place: PeerPlace | null,
+  route: 'r' | 'watch' = 'r',
+): string {
+  const founderQuery = founder === null ? {} : { [founderParameter]: founder };
+  return `#/${route}/${code}${placeQuery(place, founderQuery)}`;
+}
+
+/** The query that names `place` after the parameters `first`, with its `?`; empty if there is nothing to say. */
+export function placeQuery(place: PeerPlace | null, first: Record<string, string> = {}): string {
+  const query = new URLSearchParams(first);
+  if (place !== null) query.set(serverParameter, place.server);
+  if (place !== null && place.ice !== '') query.set(iceParameter, place.ice);
+  return `?${query}`.replace(/\?$/, '');
+}
+
+const queryOf = (invitation: string): URLSearchParams =>
+  new URLSearchParams(/#[^?\s]*\?(\S*)/.exec(invitation)?.[1] ?? '');
+
+/** The founder's id in an invitation, or in its part after `#`; `null` if it has none. */
+export function founderIn(invitation: string): MemberId | null {
+  // A sentence around a pasted link may put a full stop after it.
+  const [founder = ''] = /^\w*/.exec(queryOf(invitation).get(founderParameter) ?? '') ?? [];
+  return isMemberId(founder) ? founder : null;
+}
+
+/** The PeerServer in an invitation, or in its part after `#`; `null` for the page's own server. */
+export function placeIn(invitation: string): PeerPlace | null {
+  const query = queryOf(invitation);
+  const named = { server: query.get(serverParameter), ice: query.get(iceParameter) ?? '' };
+  const place = v.safeParse(peerPlaceSchema, named);
+  return place.success ? place.output : null;
+}
+
+/** The invitation link. If the page was opened as `localhost`, it has the server's address on the network. */
+export function inviteUrl(page: Page, link: RoomLink, place: PeerPlace | null): string {
+  const url = new URL(pageUrl(page));
+  if (lanOrigin) {
+    const lan = new URL(lanOrigin);
+    url.protocol = lan.protocol;
+    url.host = lan.host;
+  }
+  url.hash = roomHash(link, place);
+  return url.href;
+}
+
+/** The invitation link for a second device of the founder, with the code that it must send. */
+export const deviceUrl = (invitation: string, code: string): string =>
+  `${invitation}${invitation.includes('?') ? '&' : '?'}${deviceParameter}=${code}`;
+
+/** The code for a second device in a link, or in its part after `#`; `null` if it has none. */
+export const deviceCodeIn = (link: string): string | null =>
+  parseCode(new URLSearchParams(link.split('?')[1]).get(deviceParameter) ?? '');
+
+export const withoutDeviceCode = (link: string): string =>
+  link.replace(new RegExp(`[?&]${deviceParameter}=[^&]*$`), '');
+
+/** The invitation in `pasted`, if it leads to another address than this page's. */
+export function invitationElsewhere(page: Page, pasted: string): string | null {
+  const [link = null] = /https?:\/\/\S+?#\/r\/\S+/i.exec(pasted) ?? [];
+  const own = [
+    pageUrl(page),
+    inviteUrl(page, { code: '', founder: null }, null).replace(/#.*/, ''),
+  ];
+  return link === null || own.some((url) => link.startsWith(`${url}#`)) ? null : link;
+}
+
+/**
+ * Asks the server for its address on the network, for a page opened as `localhost`. Resolves to whether the server is
+ * ours: a static host does not answer this. `null`: no server answers, so the page came from the browser's copy.
+ */
+export async function learnAddresses(page: Page): Promise<boolean | null> {
+  const answer = await page.fetch(new URL('addresses', pageUrl(page))).catch(() => null);
+  // A proxy answers like this for a server that is down.
+  if (!answer || answer.status >= 500) return null;
+  try {
+    const addresses: unknown = await answer.json();
+    if (!Array.isArray(addresses)) return false;
+    const [first] = addresses.filter((address) => typeof address === 'string');
+    // If the port differs from the page's, there is a proxy, and only the proxy knows the right address.
+    const here = page.href();
+    if (first && onOwnMachine(here) && new URL(first).port === new URL(here).port)
+      lanOrigin = first;
+    return true;
+  } catch {
+    // No server of ours: use the page's own address.
+    return false;
+  }
+}
+
+/** Whether the page's own server also runs a PeerServer. */
+export async function ownPeerServerAnswers(page: Page): Promise<boolean> {
+  try {
+    const answer: unknown = await (await page.fetch(new URL('peerjs/', pageUrl(page)))).json();
+    return typeof answer === 'object' && answer !== null && 'name' in answer;
+  } catch {
+    return false;
+  }
+}
+
+/** Whether `url` works on this machine only. Others need another address. */
+export const onOwnMachine = (url: string): boolean =>
+  /^(.+\.)?localhost$|^127\.|^\[::1\]$|^0\.0\.0\.0$/.test(new URL(url).hostname);
+
+let lanOrigin: string | null = null;
+
+function pageUrl(page: Page): string {
+  return page.href().replace(/[#?].*$/, '');
+}

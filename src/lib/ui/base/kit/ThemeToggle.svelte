@@ -1,0 +1,35 @@
+<script lang="ts">
+  import { browserNotes } from '#runtime/tab/storage/site-data.ts';
+  import Icon from './Icon.svelte';
+
+  /** Switches between light and dark, whatever the system prefers. The browser remembers the choice. */
+  interface Props {
+    /** With its words, for a bar of tools. */
+    readonly isTool?: boolean;
+  }
+  const { isTool = false }: Props = $props();
+  const storeKey = 'synod.theme';
+  const root = document.documentElement;
+
+  const first = browserNotes.get(storeKey);
+  if (first === 'light' || first === 'dark') root.dataset['theme'] = first;
+
+  function toggle() {
+    const dark = getComputedStyle(root).colorScheme === 'dark';
+    const asked = matchMedia('(prefers-color-scheme: dark)').matches;
+    const shown = root.dataset['theme'] === undefined ? asked : dark;
+    const next = shown ? 'light' : 'dark';
+    root.dataset['theme'] = next;
+    browserNotes.set(storeKey, next);
+  }
+</script>
+
+<button
+  class={isTool ? 'tool' : 'icon quiet'}
+  type="button"
+  aria-label="Light or dark"
+  title="Light or dark"
+  onclick={toggle}
+>
+  <Icon name="theme" />{#if isTool}Light or dark{/if}
+</button>

@@ -1,0 +1,39 @@
+<script lang="ts">
+  import type { Why } from '#protocols/shared/contract/events.ts';
+  import Icon from '../Icon.svelte';
+  import Sheet from '../Sheet.svelte';
+
+  /** The meaning of a word or the reason for an event, and the lesson that shows it. */
+  interface Props extends Pick<Why, 'text'> {
+    readonly lesson: Why['lesson'] | null;
+    readonly title: string;
+    /** The sentence that is explained. */
+    readonly about?: string;
+    readonly onClose: () => void;
+  }
+  const { title, about, text, lesson, onClose }: Props = $props();
+
+  /** A guest in the hall has not loaded the lessons. The link works without its title. */
+  let lessonTitle = $state('');
+  void import('#features/workshop/lessons/content/index.ts').then(
+    ({ lessonNamed }) => (lessonTitle = lessonNamed(lesson ?? '')?.title ?? ''),
+    () => undefined,
+  );
+</script>
+
+<Sheet {title} {onClose}>
+  {#if about}<p class="soft">{about}.</p>{/if}
+  <p class="answer">{text}</p>
+  {#if lesson}
+    <!-- In a new tab, so that nobody loses a seat or a simulated run. -->
+    <a class="button" href="#/lessons/{lesson}" target="_blank" rel="noopener">
+      <Icon name="open" />Lesson: {lessonTitle}<span class="unseen"> (in a new tab) </span>
+    </a>
+  {/if}
+</Sheet>
+
+<style>
+  .answer {
+    font-size: var(--t-l);
+  }
+</style>

@@ -1,0 +1,18 @@
+<script lang="ts">
+  import Icon from '#ui/base/kit/Icon.svelte';
+</script>
+
+<!-- For embed.html, whose links open the main page in a new tab. -->
+<a class="button quiet" href={location.hash}><Icon name="link" />Open in Synod</a>
+
+<style>
+  /* It looks like the tools beside it, and leaves the width to the title. */
+  a {
+    flex-direction: column;
+    gap: 1px;
+    padding: 2px 6px;
+    font-size: var(--t-xs);
+    font-weight: var(--regular);
+    line-height: 1.1;
+  }
+</style>

@@ -1,0 +1,22 @@
+<script lang="ts">
+  import CopyField from '#ui/base/kit/CopyField.svelte';
+  import { sharedIframe, sharedLink } from './iframe.ts';
+
+  /** The link and the iframe for one address. */
+  interface Props {
+    /** The address within the page, such as `#/lessons/who-takes-over`. */
+    readonly hash: string;
+    readonly title: string;
+    /** Says what the link opens. */
+    readonly label: string;
+  }
+  const { hash, title, label }: Props = $props();
+</script>
+
+{#key hash}
+  <CopyField {label} text={sharedLink(location.href, hash)} />
+  <CopyField
+    label="This HTML shows it in your slides or your course page"
+    text={sharedIframe(location.href, hash, title)}
+  />
+{/key}

@@ -1,0 +1,72 @@
+<script lang="ts">
+  import ConfirmButton from '#ui/base/kit/ConfirmButton.svelte';
+  import { version } from '#runtime/version/version.ts';
+
+  /** The footer of all pages. */
+  const { onForgotten }: { readonly onForgotten: () => void } = $props();
+
+  let note = $state('Your keys, logs, agendas, code and progress are kept in this browser.');
+
+  async function forget() {
+    try {
+      const { forgetMe } = await import('./forget.ts');
+      note = await forgetMe();
+      onForgotten();
+    } catch {
+      note = 'This did not work. Reload the page, and try again.';
+    }
+  }
+</script>
+
+<footer class="small soft">
+  <div class="page-width">
+    <nav class="wrap" aria-label="More">
+      <a href="#/preflight">Check this device</a>
+      <a href="#/rooms#saved-run">Play a saved run</a>
+      <a href="#/about">About</a>
+    </nav>
+    <div class="forget row spread">
+      <p>
+        Version <span translate="no">{version}</span>.
+        <span id="forget-note" aria-live="polite">{note}</span>
+      </p>
+      <ConfirmButton
+        label="Forget me"
+        confirm="Delete all of it?"
+        onConfirm={forget}
+        describedBy="forget-note"
+      />
+    </div>
+  </div>
+</footer>
+
+<style>
+  footer {
+    padding-block: var(--s3);
+    border-top: 1px solid var(--line);
+  }
+
+  .page-width {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 var(--s6);
+    justify-content: space-between;
+  }
+
+  nav {
+    gap: 0 var(--s5);
+  }
+
+  a {
+    align-content: center;
+    min-height: var(--touch);
+  }
+
+  .forget {
+    gap: var(--s3);
+  }
+
+  .forget :global(button) {
+    flex: none;
+  }
+</style>

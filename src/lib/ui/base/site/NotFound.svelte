@@ -1,0 +1,47 @@
+<script lang="ts">
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import Page from './Page.svelte';
+  import { sections } from './sections.ts';
+
+  /** The page for an address that names nothing. It does not repeat the address, because anybody can write a link. */
+  const { what }: { readonly what: 'page' | 'lesson' | 'protocol' | 'scenario' } = $props();
+</script>
+
+<Page
+  title="There is no such {what}"
+  lead="If you followed a link, check that it is complete. Or go on from here."
+>
+  <ul>
+    {#each sections as { id, title, offer } (id)}
+      <li>
+        <a class="surface stack" href="#/{id}">
+          <strong class="row spread">{title}<Icon name="right" /></strong>
+          <span class="soft">{offer}</span>
+        </a>
+      </li>
+    {/each}
+  </ul>
+</Page>
+
+<style>
+  ul {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 16rem), 1fr));
+    gap: var(--s4);
+  }
+
+  a {
+    align-content: start;
+    height: 100%;
+    padding: var(--s4);
+    text-decoration: none;
+  }
+
+  a:hover {
+    border-color: var(--ink);
+  }
+
+  strong {
+    font-size: var(--t-l);
+  }
+</style>

@@ -1,0 +1,29 @@
+/** “Forget me”. */
+import { forgetAll } from '#runtime/room/seats/seats.ts';
+import { browserNotes, tabNotes } from '#runtime/tab/storage/site-data.ts';
+import { forgetOfflineCopy } from '#runtime/version/offline-copy.ts';
+import { browserPage } from '#runtime/platform/browser.ts';
+
+/** A static host may serve other pages from the same origin. Their notes are not ours to delete. */
+const ourPrefix = 'synod';
+/** The editor keeps a text in the tab's notes while the browser's are full. */
+const codePrefix = 'synod-code:';
+
+/**
+ * Deletes all that this browser keeps about its person: seats with their keys and logs, and every note, such as the
+ * name and the progress. A seat that a tab still uses stays, with the notes about it and the copy of Synod's files.
+ *
+ * @returns a sentence that says how it went
+ */
+export async function forgetMe(): Promise<string> {
+  const { left } = await forgetAll(browserPage);
+  for (const key of browserNotes.keys()) {
+    const note = `${key} ${browserNotes.get(key)}`;
+    if (key.startsWith(ourPrefix) && !left.some((id) => note.includes(id))) browserNotes.drop(key);
+  }
+  for (const key of tabNotes.keys()) if (key.startsWith(codePrefix)) tabNotes.drop(key);
+  if (left.length === 0) await forgetOfflineCopy();
+  return left.length === 0
+    ? 'Your keys, logs, agendas, code and progress are deleted from this browser.'
+    : `Tabs still use ${left.length} of this browser’s seats. Close these tabs, and try again.`;
+}

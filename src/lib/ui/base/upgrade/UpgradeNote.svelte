@@ -1,0 +1,72 @@
+<script lang="ts">
+  import type { Attachment } from 'svelte/attachments';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import { upgradeNotes, type UpgradeNoteKind } from './words.ts';
+
+  /** Says who must reload, and why. It lies over the page, so that no control moves. */
+  const { kind, onClose }: { kind: UpgradeNoteKind; onClose: () => void } = $props();
+  const { title, text, offersReload } = $derived(upgradeNotes[kind]);
+
+  // As a popover, it also lies over the sheet in which a part was missed. Safari has popovers since
+  // version 17, and Firefox since 125. Before that, the style alone places the note.
+  const shown: Attachment<HTMLElement> = (note) => note.showPopover?.();
+</script>
+
+{#key kind}
+  <aside {@attach shown} popover="manual" aria-label="Version">
+    <div role="alert">
+      <strong>{title}</strong>
+      <p class="small">{text}</p>
+    </div>
+    <button class="icon quiet" type="button" aria-label="Close this note" onclick={onClose}>
+      <Icon name="close" />
+    </button>
+    {#if offersReload}
+      <button class="primary" type="button" onclick={() => location.reload()}>Reload</button>
+    {/if}
+  </aside>
+{/key}
+
+<style>
+  aside {
+    position: fixed;
+    inset: 0 0 auto;
+    z-index: 30;
+    display: flex;
+    gap: var(--s2) var(--s3);
+    align-items: center;
+    width: min(640px, 100vw - 2 * var(--s2));
+    margin: max(var(--s2), env(safe-area-inset-top)) auto auto;
+    padding: var(--s3) var(--s2) var(--s3) var(--s4);
+    color: var(--ink);
+    background: var(--unknown-wash);
+    border: 1px solid var(--unknown);
+    border-radius: var(--radius-l);
+    box-shadow: var(--lift);
+  }
+
+  div {
+    flex: 1;
+  }
+
+  button {
+    flex: none;
+  }
+
+  @media (--not-narrow) {
+    .icon {
+      order: 1;
+    }
+  }
+
+  @media (--narrow) {
+    aside {
+      flex-wrap: wrap;
+      align-items: start;
+    }
+
+    .primary {
+      width: calc(100% - var(--s2));
+    }
+  }
+</style>

@@ -1,0 +1,86 @@
+/** What a tab says if a part of it does not load, or if it differs from its site or its room in version. */
+import type { SiteVersion } from '#runtime/version/version.ts';
+
+/** What matters of a tab's place in a room. */
+export interface Standing {
+  readonly isFacilitator: boolean;
+  /** Signaling says that the room runs another version. */
+  readonly isKeptOut: boolean;
+  /** An earlier page used this seat with another version. */
+  readonly isUpgraded: boolean;
+}
+
+export interface UpgradeFacts {
+  readonly site: SiteVersion;
+  readonly isPartMissing: boolean;
+  /** `null` outside a room. */
+  readonly standing: Standing | null;
+}
+
+export interface UpgradeWords {
+  readonly title: string;
+  readonly text: string;
+  /** Whether a reload of this tab helps. */
+  readonly offersReload: boolean;
+}
+
+const outdated = 'Synod has a new version';
+const missing = 'A part of Synod did not load';
+
+export const upgradeNotes = {
+  oldPart: {
+    title: outdated,
+    text: 'This tab can no longer load all parts of its old version. Reload the page.',
+    offersReload: true,
+  },
+  oldPartInRoom: {
+    title: outdated,
+    text: 'This tab can no longer load all parts of its old version. The facilitator must reload first, then everybody else. All keep their seats.',
+    offersReload: true,
+  },
+  oldGuest: {
+    title: outdated,
+    text: 'The room now runs another version than this tab. Reload the page. You keep your seat.',
+    offersReload: true,
+  },
+  oldFacilitator: {
+    title: outdated,
+    text: 'Your room goes on, but newcomers and tabs that reload cannot enter until you reload. The others are then asked to reload too. All keep their seats.',
+    offersReload: true,
+  },
+  newGuest: {
+    title: 'The room runs another version of Synod',
+    text: 'Ask the facilitator to reload their page. This tab then enters by itself, with its seat.',
+    offersReload: false,
+  },
+  newFacilitator: {
+    title: 'This tab has a new version of Synod',
+    text: 'Ask everybody who is still in the room to reload. They come back with their seats.',
+    offersReload: false,
+  },
+  part: { title: missing, text: 'Reload the page.', offersReload: true },
+  partUnreachable: {
+    title: missing,
+    text: 'The server does not answer. Check your network, then reload the page.',
+    offersReload: true,
+  },
+} as const satisfies Record<string, UpgradeWords>;
+
+export type UpgradeNoteKind = keyof typeof upgradeNotes;
+
+/** `null` if there is nothing to say. A tab that works is not asked to reload, unless it keeps others out of its room. */
+export function upgradeNoteOf({
+  site,
+  isPartMissing,
+  standing,
+}: UpgradeFacts): UpgradeNoteKind | null {
+  if (site === 'other') {
+    if (standing?.isKeptOut) return 'oldGuest';
+    if (isPartMissing) return standing ? 'oldPartInRoom' : 'oldPart';
+    return standing?.isFacilitator ? 'oldFacilitator' : null;
+  }
+  if (isPartMissing) return site === 'same' ? 'part' : 'partUnreachable';
+  if (standing?.isFacilitator && (standing.isUpgraded || standing.isKeptOut))
+    return 'newFacilitator';
+  return standing?.isKeptOut ? 'newGuest' : null;
+}

@@ -1,0 +1,86 @@
+<script lang="ts">
+  import { NotAllowed, type FindStep } from './recorded-steps.ts';
+  import type { ChartPoint } from '#ui/cluster/model/story/chart.ts';
+  import { factsOf } from '#ui/cluster/protocols/facts.ts';
+  import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import type { SentenceContext } from './words.ts';
+
+  /** The state of a replica before and after a step, from its recording, which is fetched only on request. */
+  interface Props {
+    readonly point: ChartPoint;
+    readonly scene: SentenceContext;
+    readonly findStep: FindStep;
+  }
+  const { point, scene, findStep }: Props = $props();
+  const room = roomProtocol();
+
+  let found = $state.raw<ReturnType<FindStep> | null>(null);
+  const facts = (step: NonNullable<Awaited<ReturnType<FindStep>>>) => {
+    const [before, after] = [step.before, step.after].map((summary) =>
+      factsOf(summary, room.screen, scene),
+    );
+    const labels = [...new Set([...(before ?? []), ...(after ?? [])].map(({ label }) => label))];
+    return labels.map((label) => {
+      const [was, is] = [before, after].map(
+        (all) => all?.find((fact) => fact.label === label)?.value ?? '–',
+      );
+      return { label, was, is };
+    });
+  };
+</script>
+
+{#if found === null}
+  <button type="button" onclick={() => (found = findStep(point))}>State before and after</button>
+{:else}
+  {#await found}
+    <p class="soft" role="status">Playing its recording up to this step.</p>
+  {:then tagged}
+    {@const step = scene.shown(tagged)}
+    {#if step}
+      {#if step.took !== ''}<p class="small">{step.took}</p>{/if}
+      <table class="small ruled">
+        <thead>
+          <tr><td></td><th scope="col">before</th><th scope="col">after</th></tr>
+        </thead>
+        <tbody>
+          {#each facts(step) as { label, was, is } (label)}
+            <tr class:changed={was !== is}>
+              <th scope="row">{label}</th>
+              <td>{was}</td>
+              <td>{was === is ? 'the same' : is}</td>
+            </tr>
+          {/each}
+        </tbody>
+      </table>
+    {:else}
+      <p class="soft" role="status">Unknown: nobody here has a recording of this step.</p>
+    {/if}
+  {:catch error}
+    <p class="soft" role="status">
+      {error instanceof NotAllowed
+        ? 'Only a facilitator can read the recording of another replica. Choose a step of your own.'
+        : 'Unknown: its recording cannot be read.'}
+    </p>
+  {/await}
+{/if}
+
+<style>
+  th,
+  td {
+    padding: 3px 6px 3px 0;
+    font-weight: var(--regular);
+    vertical-align: top;
+  }
+
+  th[scope='row'] {
+    color: var(--ink-soft);
+  }
+
+  .changed td:last-child {
+    font-weight: var(--bold);
+  }
+
+  tr:not(.changed) td {
+    color: var(--ink-faint);
+  }
+</style>

@@ -1,0 +1,34 @@
+/** Reads the table of rules in the README of a protocol. */
+import type { RuleChoice } from '#protocols/shared/contract/guide.ts';
+
+export interface WrittenRule {
+  /** Such as `R4`. */
+  readonly id: string;
+  readonly text: string;
+  /** The first function that applies it; empty if the table names none. */
+  readonly code: string;
+}
+
+/** A row of a table of rules. A rule that is not built has a dash before its id, and does not match. */
+const row = /^\| (?:✓ )?([A-Z]+-?\d+) \| (.*?) \| (.*?) ?\|/gm;
+
+/** A later table may name a rule again, to say what checks it. The first row counts. */
+function rulesIn(readme: string): WrittenRule[] {
+  const rows = [...readme.matchAll(row)].map(([, id = '', text = '', where = '']) => ({
+    id,
+    text: text.replace(/\*\*|[`\\]/g, '').replace(/\*(\w[^*]*\w)\*/g, '“$1”'),
+    code: /^`(\w+)`/.exec(where)?.[1] ?? '',
+  }));
+  return rows.filter((rule) => rule === rows.find(({ id }) => id === rule.id));
+}
+
+/** The text of a rule such as `R4`; empty if no README has it. */
+export function ruleTextIn(readmes: readonly string[], rule: string): string {
+  return readmes.flatMap(rulesIn).find(({ id }) => id === rule)?.text ?? '';
+}
+
+/** The rules to read first, and then the others in the order of the README. */
+export function chosenRulesIn(readme: string, { ids, first }: RuleChoice): WrittenRule[] {
+  const rules = rulesIn(readme).filter(({ id }) => ids.test(id));
+  return [...new Set([...rules.filter(({ id }) => first.includes(id)), ...rules])];
+}

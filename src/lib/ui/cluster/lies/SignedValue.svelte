@@ -1,0 +1,24 @@
+<script lang="ts">
+  import type { StatementView } from '#ui/cluster/model/story/verdicts.ts';
+
+  /** The commands that a statement is about. If this screen never learned them, it shows their digest. */
+  const { statement }: { readonly statement: StatementView } = $props();
+  const { subject, value } = $derived(statement);
+</script>
+
+{#if subject}
+  <p class="soft">For {subject.place}:</p>
+  {#if value === null}
+    <p>commands that this screen has not seen (<code translate="no">{subject.digest}</code>)</p>
+  {:else}
+    <p class="value">{value}</p>
+  {/if}
+{:else if value !== null}
+  <p><strong>{value}</strong></p>
+{/if}
+
+<style>
+  .value {
+    font: var(--bold) 1.25em / 1.25 var(--mono);
+  }
+</style>

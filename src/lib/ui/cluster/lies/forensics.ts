@@ -1,0 +1,241 @@
+/**
+ * Lies on the screen: which replicas keep to the protocol, the evidence against the others, forks, and the lies of this
+ * tab's replica. Declared lies and proved lies are kept apart. lab.ts has the menu of lies and of planted bugs.
+ */
+import type { Evidence } from '#protocols/shared/kit/evidence/evidence.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { isBuiltIn, protocolNamed } from '#protocols/registry.ts';
+import type { LieShown, OwnLieReport, ToldMessage } from '#runtime/tab/worker-messages.ts';
+import type { ProvedFork } from '#runtime/room/accountability/evidence-archive.ts';
+import type { Declaration } from '#runtime/room/messages.ts';
+import type { RoomSession } from '#runtime/room/session.ts';
+import { list } from '#protocols/shared/contract/words.ts';
+import { Tagging } from '#ui/cluster/model/foreign/tagging.ts';
+import type { Proposals, Reports } from '#ui/cluster/model/story/proposals.ts';
+import {
+  convictionOf,
+  forkOf,
+  type Cast,
+  type ConvictionView,
+  type ForkView,
+  declaredWords,
+} from '#ui/cluster/model/story/verdicts.ts';
+import { nameTag } from '#ui/cluster/model/foreign/tags.ts';
+import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
+import { type Receivers, whoGotWhat } from './who-got-what.ts';
+
+/** How many replicas may lie, how many may be away, and which have declared a fault. */
+export interface BudgetView {
+  /** Liars; 0 in a protocol that tolerates crashes only. */
+  readonly f: number;
+  /** How many may be away, including liars, while the others still decide; at least `f`. */
+  readonly crashes: number;
+  /** Declared faults. Where only crashes are tolerated, a lost disk is not listed: it counts as a crash. */
+  readonly declared: readonly {
+    readonly id: MemberId;
+    readonly name: string;
+    /** `lies (PB1)`, `lost its disk`. */
+    readonly what: string;
+  }[];
+  /** `1 of f = 1 declared`. */
+  readonly text: string;
+  /** A sentence if more are declared than the protocol tolerates; else empty. */
+  readonly warning: string;
+}
+
+export interface ToldView {
+  /** Names of its receivers, or of its sender. */
+  readonly with: string;
+  readonly message: string;
+}
+
+/** One lie of this tab's replica. */
+export interface LieView {
+  readonly number: number;
+  readonly what: string;
+  /** What the protocol would have sent or answered. */
+  readonly instead: readonly ToldView[];
+  readonly sent: readonly ToldView[];
+  /** What arrived, if it was changed or ignored. */
+  readonly heard: readonly ToldView[];
+  readonly taken: readonly ToldView[];
+}
+
+/** This tab's replica, which its owner can make lie. */
+export interface LiarView {
+  /** Why it cannot lie, in words; `null` if it can. */
+  readonly refusedBecause: string | null;
+  readonly name: string;
+  readonly lying: readonly Behaviour[];
+  /** Whether others are told that it lies. A written lie is told only after its first changed message. */
+  readonly isDeclared: boolean;
+  /** The last lie that its person has written, also if it has ended. */
+  readonly own: OwnLieReport | null;
+  /** The newest of them is not in force yet, because its code is being loaded. */
+  readonly isLoading: boolean;
+  /** Who was sent what in a recent lie. */
+  readonly receivers: readonly Receivers[];
+  /** The newest first. */
+  readonly lies: readonly LieView[];
+  /** The others on the roster, with their places. */
+  readonly others: readonly {
+    readonly place: number;
+    readonly name: string;
+    /** It has declared that it lies too. */
+    readonly lies: boolean;
+  }[];
+  readonly n: number;
+  readonly f: number;
+  /** How many of the others have declared that they lie, or have lost writes. */
+  readonly otherLiars: number;
+}
+
+export interface ForensicsView {
+  readonly budget: BudgetView;
+  readonly convictions: readonly ConvictionView[];
+  readonly fork: ForkView | null;
+  /** `null` for an observer. */
+  readonly liar: LiarView | null;
+  /** Whether there is anything signed to export. */
+  readonly exports: boolean;
+}
+
+/** What is declared and what is proved in an epoch. */
+export interface ForensicsFacts extends Cast {
+  /** The present voters. */
+  readonly voters: readonly MemberId[];
+  readonly declarationOf: (id: MemberId) => Declaration;
+  readonly convictions: readonly Evidence[];
+  readonly fork: ProvedFork | null;
+  readonly reports: Reports;
+  /** The lies that this tab's replica told, oldest first; `null` for an observer. */
+  readonly lies: readonly (LieShown & { readonly number: number })[] | null;
+  /** Only in a room, where this tab knows more of its replica than it declares. */
+  readonly secrets?: Pick<LiarView, 'lying' | 'own'>;
+  readonly isRunning: boolean;
+  readonly isLoadingLies: boolean;
+  readonly mayLie: boolean;
+}
+
+/** `null` before the first epoch. */
+export function forensicsIn(session: RoomSession, proposals?: Proposals): ForensicsView | null {
+  const { run, forensics, charter, machine } = session;
+  if (!run) return null;
+  const { convictions = [], fork = null } = forensics.cases ?? {};
+  const { ownLie } = forensics;
+  const tagging = new Tagging(session.moderation);
+  return forensicsOf({
+    genesis: run.genesis,
+    self: session.id,
+    name: nameTag,
+    voters: run.membership.voters,
+    declarationOf: (id) => forensics.declarationOf(id),
+    convictions,
+    fork,
+    reports: proposals?.about(convictions, fork) ?? {},
+    lies: run.seated ? tagging.data(forensics.lies, session.id) : null,
+    secrets: {
+      lying: forensics.lying,
+      own: ownLie && { ...ownLie, sent: tagging.data(ownLie.sent, session.id) },
+    },
+    isRunning: machine?.condition === 'running',
+    isLoadingLies: run.machine?.isLoadingLies ?? false,
+    mayLie: charter?.lies ?? true,
+  });
+}
+
+/** Whether the epoch has a planted bug, students' files, or more declared faults than it tolerates. */
+export function isUnsafe({ run, forensics }: RoomSession): boolean {
+  if (!run) return false;
+  const { genesis, membership } = run;
+  const { voters } = membership;
+  const faulty = voters.filter((id) => isFaulty(forensics.declarationOf(id)));
+  const mayBeWrong = genesis.bug !== null || !isBuiltIn(genesis.protocol);
+  return mayBeWrong || faulty.length > tolerated({ genesis, voters });
+}
+
+const isFaulty = ({ behaviours, lostWrites }: Declaration): boolean =>
+  behaviours.length > 0 || lostWrites;
+
+export function forensicsOf(facts: ForensicsFacts): ForensicsView {
+  return {
+    budget: budgetOf(facts),
+    convictions: facts.convictions.map((evidence) => convictionOf(evidence, facts, facts.reports)),
+    fork: facts.fork && forkOf(facts.fork, facts, facts.reports),
+    liar: liarOf(facts),
+    exports: protocolNamed(facts.genesis.protocol).accountability !== null,
+  };
+}
+
+/** How many liars the protocol tolerates: one fewer than the equal answers that a client needs. */
+function tolerated({ genesis, voters }: Pick<ForensicsFacts, 'genesis' | 'voters'>): number {
+  const { repliesNeeded, instances } = protocolNamed(genesis.protocol);
+  // With a log, a switch may ask for more answers, but it never changes f.
+  return repliesNeeded(voters.length, instances ? genesis.switches : []) - 1;
+}
+
+function budgetOf(facts: ForensicsFacts): BudgetView {
+  const { genesis, voters, name, declarationOf } = facts;
+  const f = tolerated(facts);
+  const { title, quorum } = protocolNamed(genesis.protocol);
+  const declared = voters.flatMap((id) => {
+    const declaration = declarationOf(id);
+    const what = declaredWords(f > 0 ? declaration : { ...declaration, lostDisk: false });
+    return what === '' ? [] : [{ id, name: name(id), what }];
+  });
+  const warning =
+    declared.length > f ? `More than ${title} tolerates: errors are now possible.` : '';
+  const crashes = voters.length - quorum(voters.length, genesis.switches);
+  return { f, crashes, declared, text: declaredText(declared.length, { f, title }), warning };
+}
+
+/** `1 of f = 1 declared`. */
+export function declaredText(
+  count: number,
+  { f, title }: { readonly f: number; readonly title: string },
+): string {
+  if (count > f) return `${count} declared, f = ${f}`;
+  return f === 0 ? `none declared, and ${title} tolerates none` : `${count} of f = ${f} declared`;
+}
+
+function liarOf(facts: ForensicsFacts): LiarView | null {
+  const { genesis, self, name, declarationOf } = facts;
+  if (self === null || facts.lies === null) return null;
+  const voters = genesis.roster.map(({ id }) => id);
+  const lies = (id: MemberId): boolean => declarationOf(id).behaviours.length > 0;
+  const others = voters.map((id, place) => ({ id, place })).filter(({ id }) => id !== self);
+  const told = (sends: readonly ToldMessage[]): readonly ToldView[] =>
+    sends.map(({ with: members, name: kind, text }) => ({
+      with: list(members.map(name)),
+      message: text === '' ? kind : `${kind}: ${text}`,
+    }));
+  return {
+    refusedBecause: whyNotLie(facts),
+    name: name(self),
+    lying: facts.secrets?.lying ?? declarationOf(self).behaviours,
+    isDeclared: lies(self),
+    own: facts.secrets?.own ?? null,
+    isLoading: facts.isLoadingLies,
+    receivers: whoGotWhat(facts.lies, self, name),
+    lies: facts.lies
+      .map(({ number, what, ...lie }) => {
+        const said = { instead: told(lie.instead), sent: told(lie.sent) };
+        return { number, what, ...said, heard: told(lie.heard), taken: told(lie.taken) };
+      })
+      .reverse(),
+    others: others.map(({ id, place }) => ({
+      place,
+      name: name(id),
+      lies: lies(id),
+    })),
+    n: voters.length,
+    f: tolerated(facts),
+    otherLiars: others.filter(({ id }) => isFaulty(declarationOf(id))).length,
+  };
+}
+
+function whyNotLie({ genesis, mayLie, isRunning }: ForensicsFacts): string | null {
+  if (!isBuiltIn(genesis.protocol)) return 'Your replica does what its file says. Edit the file.';
+  if (!mayLie) return 'The facilitator does not allow lies.';
+  return isRunning ? null : 'Your replica is not running.';
+}

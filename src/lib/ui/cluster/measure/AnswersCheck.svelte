@@ -1,0 +1,176 @@
+<script lang="ts">
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import type { IconName } from '#ui/base/kit/icons.ts';
+  import type { InquiryView } from './measured.ts';
+  import { latency } from '#ui/base/kit/words/durations.ts';
+
+  /** Checks on request whether one order explains all answers to the room's clients (linearizability). */
+  interface Props {
+    readonly inquiry: InquiryView;
+    /** Whether the protocol has reads that promise nothing. The check leaves them out, unless a person asks. */
+    readonly hasLocalReads: boolean;
+    readonly onInquire: (local: boolean) => void;
+    readonly onShow: (moment: number) => void;
+  }
+  const { inquiry, hasLocalReads, onInquire, onShow }: Props = $props();
+  const id = $props.id();
+
+  let local = $state(false);
+  const looks: Readonly<Record<'ok' | 'violation' | 'unknown', { icon: IconName; word: string }>> =
+    {
+      ok: { icon: 'check', word: 'OK' },
+      violation: { icon: 'broken', word: 'Violation' },
+      unknown: { icon: 'unknown', word: 'Unknown' },
+    };
+</script>
+
+<section aria-labelledby="{id}-title">
+  <h3 id="{id}-title">What clients saw</h3>
+  <p>
+    Can one order of all commands and reads explain every answer in this room? Each must take effect
+    between its call and its answer. This is called linearizability.
+  </p>
+  <div class="ask row wrap">
+    <button
+      class="primary"
+      type="button"
+      disabled={inquiry.state === 'working'}
+      onclick={() => onInquire(local)}
+    >
+      Check what clients saw
+    </button>
+    {#if hasLocalReads}
+      <label class="small checkable">
+        <input type="checkbox" bind:checked={local} disabled={inquiry.state === 'working'} />
+        Check “local” reads too, as if they promised the newest value
+      </label>
+    {/if}
+  </div>
+  <div role="status">
+    {#if inquiry.state === 'working'}
+      <p class="number">{inquiry.text}</p>
+      <progress value={inquiry.share} aria-label="Checking"></progress>
+    {:else if inquiry.state === 'done'}
+      {@const { icon, word } = looks[inquiry.verdict]}
+      <div class="verdict {inquiry.verdict}">
+        <Icon name={icon} />
+        <p><strong>{word}.</strong> {inquiry.title}</p>
+      </div>
+    {/if}
+  </div>
+  {#if inquiry.state === 'done'}
+    {#if inquiry.witness.length > 0}
+      <ol class="number" aria-label="Operations that no order explains">
+        {#each inquiry.witness as { id: place, who, moment, from, to, command, answer, count, isUnexplained } (place)}
+          <li class:unexplained={isUnexplained}>
+            <button
+              class="quiet small when"
+              type="button"
+              title="See that moment"
+              onclick={() => onShow(moment)}
+            >
+              at {latency(from)}, {to === null ? 'no answer' : `within ${latency(to - from)}`}
+            </button>
+            <strong>{who}</strong>
+            <span class="what">
+              <code translate="no">{command}</code> <span class="soft">→</span>
+              {answer}
+              {#if count !== ''}<span class="small soft">({count})</span>{/if}
+            </span>
+            {#if isUnexplained}<span class="small tone-fail mark">cannot be explained</span>{/if}
+          </li>
+        {/each}
+      </ol>
+    {/if}
+    {#each inquiry.notes as note (note)}<p class="small soft number">{note}</p>{/each}
+  {/if}
+</section>
+
+<style>
+  section,
+  section > div[role='status'] {
+    display: grid;
+    gap: var(--s3);
+  }
+
+  .ask {
+    gap: var(--s2) var(--s4);
+  }
+
+  label {
+    flex: 1 1 260px;
+  }
+
+  .verdict {
+    display: flex;
+    gap: var(--s2);
+    padding: var(--s3);
+    border-left: 4px solid;
+    border-radius: var(--radius);
+  }
+
+  .ok {
+    color: var(--ok);
+    background: var(--ok-wash);
+  }
+
+  .violation {
+    color: var(--fail);
+    background: var(--fail-wash);
+  }
+
+  .unknown {
+    color: var(--unknown);
+    background: var(--unknown-wash);
+  }
+
+  .verdict p {
+    color: var(--ink);
+  }
+
+  li {
+    display: grid;
+    grid-template-columns: 22ch minmax(5ch, auto) minmax(0, 1fr) auto;
+    gap: 0 var(--s3);
+    align-items: baseline;
+    padding: var(--s2);
+    border-bottom: 1px solid var(--line);
+  }
+
+  .when {
+    justify-self: start;
+    padding: 0;
+    color: var(--ok);
+    font-size: var(--t-s);
+    text-decoration: underline;
+    white-space: nowrap;
+  }
+
+  .what {
+    overflow-wrap: anywhere;
+  }
+
+  .unexplained {
+    background: var(--fail-wash);
+    border-radius: var(--radius);
+  }
+
+  @media (--narrow) {
+    li {
+      grid-template-columns: minmax(0, 1fr) auto;
+    }
+
+    .what {
+      grid-column: 1 / -1;
+    }
+
+    .when {
+      order: 1;
+    }
+
+    .what,
+    .mark {
+      order: 2;
+    }
+  }
+</style>

@@ -1,0 +1,137 @@
+/**
+ * The one way by which names, keys and values reach the screen of a room: it replaces their tags (tags.ts) by what the
+ * facilitator allows now. A text is hidden if the facilitator hid it. Once somebody has been removed, a text is also
+ * hidden unless this tab knows that somebody else wrote it: the removed guest may have written whatever is unknown.
+ */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { startOf, textCharactersMax } from '#runtime/room/moderation/writers.ts';
+import { flattened } from '#signaling/rules/names.ts';
+import type { Moderation, ModerationRules } from '#runtime/room/moderation/moderation.ts';
+import { fingerprintOf, undividedFingerprintOf } from '#runtime/room/moderation/orders.ts';
+import { prefixesOf, type WrittenPart } from '#runtime/room/moderation/value-parts.ts';
+import { addVerbatimName } from '#ui/base/translation/verbatim.ts';
+import { hasTags, replaceTags, type Tag, inSentence } from './tags.ts';
+
+export const hiddenText = '(hidden)';
+
+/** Strings whose results are kept: the store is drawn with every frame. */
+const stringsMax = 4_096;
+
+/** A copy of plain data without tags. Parts without tags stay the same objects, and so do instances of classes. */
+export type Untagged = <T>(data: T) => T;
+
+type Source = Pick<Moderation, 'rules' | 'names' | 'nameOf' | 'writers'>;
+
+/** Gives the filter for the orders and names of now. It stays the same function as long as its results hold. */
+export function filterOf(moderation: Source): () => Untagged {
+  let filter = new Filter(moderation);
+  return () => {
+    if (!filter.holds()) filter = new Filter(moderation);
+    return filter.shown;
+  };
+}
+
+class Filter {
+  readonly #moderation: Source;
+  readonly #rules: ModerationRules;
+  readonly #hidden: ReadonlySet<string>;
+  /** The table of names that `#used` was last compared with. */
+  #names: Moderation['names'];
+  /** The names in the results so far. */
+  readonly #used = new Map<MemberId, string>();
+  /** Pictures share most of their parts, and nobody changes them. */
+  readonly #objects = new WeakMap<object, unknown>();
+  readonly #strings = new Map<string, string>();
+
+  constructor(moderation: Source) {
+    this.#moderation = moderation;
+    this.#rules = moderation.rules;
+    this.#names = moderation.names;
+    this.#hidden = new Set(this.#rules.hidden);
+  }
+
+  /** Whether all results so far are still right. People come and go often, and the whole past costs much to filter. */
+  holds(): boolean {
+    const moderation = this.#moderation;
+    if (moderation.rules !== this.#rules) return false;
+    if (moderation.names === this.#names) return true;
+    this.#names = moderation.names;
+    return [...this.#used].every(([id, name]) => moderation.nameOf(id) === name);
+  }
+
+  readonly shown: Untagged = (data) => this.#any(data) as typeof data;
+
+  #any(value: unknown): unknown {
+    if (typeof value === 'string') return this.#string(value);
+    if (typeof value !== 'object' || value === null) return value;
+    const isList = Array.isArray(value);
+    if (!isList && Object.getPrototypeOf(value) !== Object.prototype) return value;
+    const known = this.#objects.get(value);
+    if (known) return known;
+    let copy: Record<string, unknown> | null = null;
+    for (const [name, part] of Object.entries(value)) {
+      const shown = this.#any(part);
+      if (Object.is(shown, part)) continue;
+      copy ??= (isList ? [...(value as unknown[])] : { ...value }) as Record<string, unknown>;
+      copy[name] = shown;
+    }
+    this.#objects.set(value, copy ?? value);
+    return copy ?? value;
+  }
+
+  #string(text: string): string {
+    if (!hasTags(text)) return text;
+    const known = this.#strings.get(text);
+    if (known !== undefined) return known;
+    const shown = replaceTags(text, (tag) => {
+      const plain = this.#plain(tag);
+      return tag.isAlone ? plain : inSentence(plain);
+    });
+    if (this.#strings.size >= stringsMax) this.#strings.clear();
+    // The writer of a hidden text may still become known.
+    if (!shown.includes(hiddenText)) this.#strings.set(text, shown);
+    return shown;
+  }
+
+  #plain(tag: Tag): string {
+    if (tag.type === 'name') {
+      const name = this.#moderation.nameOf(tag.id);
+      this.#used.set(tag.id, name);
+      if (this.#names.has(tag.id)) addVerbatimName(name);
+      return name;
+    }
+    const text = tag.type === 'text' ? this.#text(tag.text) : this.#value(tag.parts);
+    return flattened(text.replace(/\p{Bidi_Control}/gu, ''));
+  }
+
+  #text(text: string): string {
+    if (this.#isHidden(text)) return hiddenText;
+    // Writers are known only for the start of a text. A removed guest may have written the rest.
+    const isCut = this.#rules.removed.size > 0 && text.length > textCharactersMax;
+    return isCut ? `${startOf(text)}…` : text;
+  }
+
+  #value(parts: readonly WrittenPart[]): string {
+    const prefixes = prefixesOf(parts);
+    const shown = parts.map(({ text, writer }, i) => {
+      // Harmless parts can spell a word. So it does not help that somebody else wrote the same part.
+      const isOfRemoved = parts.length > 1 && writer !== null && this.#rules.removed.has(writer);
+      const hasHiddenPart =
+        writer === null && this.#isListed(prefixes[i] ?? '', undividedFingerprintOf);
+      return isOfRemoved || hasHiddenPart ? hiddenText : this.#text(text);
+    });
+    // A value that was hidden as a whole stays hidden when somebody appends to it.
+    const lastHidden = prefixes.findLastIndex((prefix) => this.#isListed(prefix, fingerprintOf));
+    return (lastHidden < 0 ? '' : hiddenText) + shown.slice(lastHidden + 1).join('');
+  }
+
+  #isHidden(text: string): boolean {
+    const { removed } = this.#rules;
+    if (removed.size > 0 && this.#moderation.writers.of(text, removed).length === 0) return true;
+    return this.#isListed(text, fingerprintOf);
+  }
+
+  #isListed(text: string, fingerprint: (text: string) => string): boolean {
+    return this.#hidden.size > 0 && this.#hidden.has(fingerprint(text));
+  }
+}

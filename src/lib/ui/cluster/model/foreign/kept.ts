@@ -1,0 +1,15 @@
+/** Names the keys and values that a browser's translator must leave as they are. */
+import { textsIn, type Command } from '#protocols/shared/contract/commands.ts';
+import { addVerbatimValue } from '#ui/base/translation/verbatim.ts';
+import { hasTags, inSentence } from './tags.ts';
+
+/** A tag is skipped: its text was kept when the tag was made. */
+export function keepText(text: string): void {
+  if (hasTags(text)) return;
+  addVerbatimValue(text);
+  addVerbatimValue(inSentence(text));
+}
+
+export function keepTextsOf(command: Command): void {
+  for (const text of [...textsIn(command, 'key'), ...textsIn(command, 'value')]) keepText(text);
+}

@@ -1,0 +1,64 @@
+/**
+ * Names, keys and values are foreign text: the facilitator may take them back at any time, also in the past. So nothing
+ * that a screen keeps contains them as they are. It contains tags, which are strings that may be joined into sentences
+ * but not cut. The filter (filter.ts) replaces the tags on the way to the components.
+ */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { isolated } from '#protocols/shared/contract/words.ts';
+import type { WrittenPart } from '#runtime/room/moderation/value-parts.ts';
+
+/** Unicode reserves these characters for a program's own use. */
+const open = '\ufdd0';
+const close = '\ufdd1';
+const tagPattern = /\ufdd0([ntv])([^\ufdd0\ufdd1]*)\ufdd1/g;
+
+/** Stands for the name of `id`. */
+export const nameTag = (id: MemberId): string => `${open}n${id}${close}`;
+
+/** Stands for a key, a value, or other words of somebody else. It is encoded, so no text can end its own tag. */
+export const textTag = (text: string): string =>
+  text === '' ? '' : `${open}t${encoded(text)}${close}`;
+
+/** Stands for a value of the store, with the writer of each part. */
+export function valueTag(parts: readonly WrittenPart[]): string {
+  const body = parts.map(({ text, writer }) => `${encoded(text)}:${writer ?? ''}`).join(',');
+  return body === '' ? '' : `${open}v${body}${close}`;
+}
+
+/** Foreign text in a sentence of ours can neither close its quotation marks nor reorder its words. */
+export const inSentence = (text: string): string =>
+  isolated(text.replace(/[“”]/g, '"').replace(/\p{Cc}/gu, ' '));
+
+export const hasTags = (text: string): boolean => text.includes(open);
+
+/** `isAlone`: the tag is the whole string, not a part of a sentence. */
+export type Tag = { readonly isAlone: boolean } & (
+  | { readonly type: 'name'; readonly id: MemberId }
+  | { readonly type: 'text'; readonly text: string }
+  | { readonly type: 'value'; readonly parts: readonly WrittenPart[] }
+);
+
+export function replaceTags(sentence: string, by: (tag: Tag) => string): string {
+  return sentence.replace(tagPattern, (whole, type: string, body: string) => {
+    const isAlone = whole.length === sentence.length;
+    if (type === 'n') return by({ type: 'name', id: body as MemberId, isAlone });
+    if (type === 't') return by({ type: 'text', text: decoded(body), isAlone });
+    return by({ type: 'value', parts: body.split(',').map(decodedPart), isAlone });
+  });
+}
+
+const encoded = (text: string): string => encodeURIComponent(text.toWellFormed());
+
+function decodedPart(body: string): WrittenPart {
+  const [text = '', writer] = body.split(':');
+  return { text: decoded(text), writer: writer ? (writer as MemberId) : null };
+}
+
+function decoded(body: string): string {
+  try {
+    return decodeURIComponent(body);
+  } catch {
+    // Not one of our tags.
+    return '';
+  }
+}

@@ -1,0 +1,122 @@
+/** The keys and values that a facilitator can hide, with their writers. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { list } from '#protocols/shared/contract/words.ts';
+import type { Moderation } from '#runtime/room/moderation/moderation.ts';
+import { fingerprintOf, undividedFingerprintOf } from '#runtime/room/moderation/orders.ts';
+import {
+  wholeOf,
+  prefixesOf,
+  type ValueParts,
+  type WrittenPart,
+} from '#runtime/room/moderation/value-parts.ts';
+import { startOf, type TextKind, type Written } from '#runtime/room/moderation/writers.ts';
+import { nameTag, textTag, valueTag } from './tags.ts';
+
+/** As many keys and values as a screen shows of the store. */
+const rowsMax = 400;
+/** Writers that a row names. */
+const namedMax = 3;
+/** Values that one order hides for a part of them. More would push older orders out of the charter. */
+const undividedMax = 16;
+
+/** It contains tags. */
+export interface WrittenView {
+  readonly text: string;
+  readonly kind: TextKind;
+  /** `by Eve`; empty if nobody knows. */
+  readonly by: string;
+  /** Those of the text, of its shortened forms in logs, and of values with it as a part. The text's own is first. */
+  readonly fingerprints: readonly string[];
+}
+
+const isShortened = ({ text }: Written): boolean => text.length > 1 && text.endsWith('…');
+
+/** Keys and values, the newest first. Then the words that only one other replica uses, and values with several parts. */
+export function writtenOf(
+  { writers, valueParts, rules }: Pick<Moderation, 'writers' | 'valueParts' | 'rules'>,
+  self: MemberId,
+): readonly WrittenView[] {
+  const { removed } = rules;
+  const all = writers
+    .newest()
+    .filter(({ text }) => removed.size === 0 || writers.of(text, removed).length > 0);
+  const data = all.filter(({ kind }) => kind !== 'words').slice(0, rowsMax);
+  const words = all.filter(
+    ({ kind, claims }) => kind === 'words' && claims.size === 1 && !claims.has(self),
+  );
+  const texts = [...data, ...words.slice(0, rowsMax)];
+  const shortened = data.filter(isShortened);
+  const formsOf = (whole: Written): readonly Written[] =>
+    isShortened(whole)
+      ? []
+      : shortened.filter(({ text }) => whole.text.startsWith(text.slice(0, -1)));
+  const forms = new Set(texts.flatMap(formsOf));
+  const containing = undividedByPart(valueParts);
+  const rows = texts
+    .filter((one) => !forms.has(one))
+    .map((one) => ({
+      text: textTag(one.text),
+      kind: one.kind,
+      by: writersWords(one, self),
+      fingerprints: [
+        ...[one, ...formsOf(one)].map(({ text }) => fingerprintOf(text)),
+        ...(containing.get(one.text) ?? []),
+      ],
+    }));
+  return [...rows, ...joinedRows(valueParts, rows)];
+}
+
+/** The fingerprints of the newest values that contain a part, by the part's start. */
+function undividedByPart(valueParts: ValueParts): Map<string, string[]> {
+  const byPart = new Map<string, string[]>();
+  for (const parts of valueParts.newest()) {
+    const fingerprint = undividedFingerprintOf(wholeOf(parts));
+    for (const start of new Set(parts.map(({ text }) => startOf(text)))) {
+      const found = byPart.get(start) ?? [];
+      if (found.length < undividedMax) byPart.set(start, [...found, fingerprint]);
+    }
+  }
+  return byPart;
+}
+
+/** A row for each value with several parts, unless the same text is among `others`. */
+function joinedRows(valueParts: ValueParts, others: readonly WrittenView[]): WrittenView[] {
+  const listed = new Set(others.map(({ fingerprints }) => fingerprints[0]));
+  const rows: WrittenView[] = [];
+  for (const parts of valueParts.newest()) {
+    const fingerprint = fingerprintOf(wholeOf(parts));
+    if (listed.has(fingerprint)) continue;
+    listed.add(fingerprint);
+    rows.push({ text: valueTag(parts), kind: 'value', by: '', fingerprints: [fingerprint] });
+  }
+  return rows;
+}
+
+/** What the charter lacks to hide the values that have grown since a part of them was hidden. */
+export function missingFingerprints({
+  valueParts,
+  rules,
+}: Pick<Moderation, 'valueParts' | 'rules'>): string[] {
+  const hidden = new Set(rules.hidden);
+  if (hidden.size === 0) return [];
+  const isHidden = (text: string): boolean => hidden.has(fingerprintOf(text));
+  const isHiddenPart = ({ text, writer }: WrittenPart): boolean =>
+    isHidden(text) || (writer === null && hidden.has(undividedFingerprintOf(text)));
+  return valueParts
+    .newest()
+    .filter((parts) => parts.some(isHiddenPart) || prefixesOf(parts).some(isHidden))
+    .map((parts) => undividedFingerprintOf(wholeOf(parts)))
+    .filter((fingerprint) => !hidden.has(fingerprint))
+    .slice(0, undividedMax);
+}
+
+/** A seat can claim that anybody wrote anything. So a claim with one witness names that witness. */
+function writersWords({ claims }: Written, self: MemberId): string {
+  const named = [...claims].flatMap(([writer, [witness, second]]) => {
+    if (writer === null || witness === undefined) return [];
+    const isSure = second !== undefined || witness === self || witness === writer;
+    return isSure ? nameTag(writer) : `${nameTag(writer)} (says ${nameTag(witness)})`;
+  });
+  const shown = named.length > namedMax ? [...named.slice(0, namedMax), 'others'] : named;
+  return named.length === 0 ? '' : `by ${list(shown)}`;
+}

@@ -1,0 +1,20 @@
+/** Names for pictures that show members without a seat, such as the writer of a value. The events use the same names. */
+import { getContext, setContext } from 'svelte';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+
+export interface People {
+  /** As screens may show it. It must read reactive state, because people can be renamed. */
+  readonly nameOf: (id: MemberId) => string;
+  /** Whether this screen belongs to that member, with or without a seat. */
+  readonly isSelf: (id: MemberId) => boolean;
+}
+
+/** For screens that know only the seats. */
+export const unknownPeople: People = { nameOf: () => 'somebody', isSelf: () => false };
+
+const key = Symbol('people');
+
+export const setPeople = (people: () => People): void => void setContext(key, people);
+
+export const getPeople = (): People =>
+  getContext<(() => People) | undefined>(key)?.() ?? unknownPeople;

@@ -1,0 +1,107 @@
+/** A seat in words. Every colour and mark of its picture also has words here. */
+import {
+  isTrueClock,
+  type ClockRate,
+  type ClockSetting,
+} from '#protocols/shared/contract/device-clock.ts';
+import type { DiskFault } from '#protocols/shared/contract/disk-fault.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { Terms } from '#protocols/shared/contract/terms.ts';
+import { duration } from '#ui/base/kit/words/durations.ts';
+import { slowWords } from './slowness.ts';
+import type { Condition, SeatView } from './seat.ts';
+
+export const conditionWords: Readonly<Record<Condition, string>> = {
+  running: 'running',
+  crashed: 'crashed',
+  paused: 'paused',
+  frozen: 'frozen',
+  starting: 'starting',
+  wiped: 'disk wiped',
+  removed: 'removed',
+  halted: 'halted',
+  unknown: 'not heard yet',
+};
+
+export const liarWords = { declared: 'says it lies', convicted: 'caught lying' } as const;
+
+/** The text below a node: its problem, or else its role. */
+export function standing(seat: SeatView, { roles }: Terms): string {
+  if (seat.condition !== 'running' && seat.condition !== 'frozen') {
+    return conditionWords[seat.condition];
+  }
+  if (seat.summary?.assumptionBroken) return 'stopped voting';
+  const { slow } = seat;
+  if (slow && slow.why !== 'late') return `${slowWords[slow.why]} ${duration(slow.ms)}`;
+  if (seat.stale) return seat.heardAgoMs === null ? 'stale' : `stale ${duration(seat.heardAgoMs)}`;
+  const own = seat.summary && (seat.summary.isRecovering ? 'recovering' : roles[seat.summary.role]);
+  const role = seat.membership === 'voter' ? own : seat.membership;
+  if (seat.condition === 'frozen' && seat.waiting === undefined)
+    return `${role ?? 'replica'}, frozen`;
+  if (seat.heardLaterMs > 0 && !seat.summary?.instances)
+    return `${role}, log heard ${duration(seat.heardLaterMs)} later`;
+  const late = slow ? `, ${slowWords.late} ${duration(slow.ms)}` : '';
+  return `${role ?? conditionWords.unknown}${late}`;
+}
+
+type Device = Pick<SeatView, 'clock' | 'disk' | 'hasLostWrites'>;
+
+/** What is wrong with a device: each fault's name in two words, and its figure if it has one. */
+export function deviceFaults({
+  clock,
+  disk,
+  hasLostWrites,
+}: Device): readonly { name: string; figure?: string }[] {
+  const { rate, offsetMs } = clock;
+  const offset = {
+    name: `clock ${offsetMs < 0 ? 'behind' : 'ahead'}`,
+    figure: duration(Math.abs(offsetMs)),
+  };
+  return [
+    ...(rate === 1
+      ? []
+      : [{ name: `${rate < 1 ? 'slow' : 'fast'} clock`, figure: rateWords(rate) }]),
+    ...(offsetMs === 0 ? [] : [offset]),
+    ...(disk?.type === 'slow' ? [{ name: 'slow disk', figure: writeTime(disk.writeMs) }] : []),
+    ...(disk?.type === 'lying' ? [{ name: 'lying disk' }] : []),
+    ...(hasLostWrites ? [{ name: 'lost writes' }] : []),
+  ];
+}
+
+/** The same in one text each: `slow clock 1/100×`. */
+export const deviceWords = (device: Device): readonly string[] =>
+  deviceFaults(device).map(({ name, figure }) => (figure ? `${name} ${figure}` : name));
+
+/** `1/100×`, `10×`. */
+export const rateWords = (rate: ClockRate): string => `${rate < 1 ? `1/${1 / rate}` : rate}×`;
+
+/** `10 s ahead`, `10 s behind`. */
+export const offsetWords = (offsetMs: number): string =>
+  `${Math.abs(offsetMs) / 1_000} s ${offsetMs < 0 ? 'behind' : 'ahead'}`;
+
+/** Follows `Ana’s` in the list of events: `clock runs at 10× speed`. */
+export function clockNews(clock: ClockSetting): string {
+  if (isTrueClock(clock)) return 'clock is correct again';
+  const { rate, offsetMs } = clock;
+  const speed = `clock runs at ${rate === 1 ? 'normal' : rateWords(rate)} speed`;
+  return offsetMs === 0 ? speed : `${speed}, and is set ${offsetWords(offsetMs)}`;
+}
+
+/** `0.2 s`, `5 s`. */
+export const writeTime = (writeMs: number): string => `${writeMs / 1_000} s`;
+
+/** Follows `Ana’s` in the list of events: `disk takes 1 s for each write`. */
+export function diskNews(disk: DiskFault): string {
+  if (disk === null) return 'disk is good again';
+  if (disk.type === 'slow') return `disk takes ${writeTime(disk.writeMs)} for each write`;
+  return 'disk lies: it says “written”, and keeps the writes in memory';
+}
+
+/** `log to 7, committed to 5`. */
+export function reach(summary: ReplicaSummary, { log, done, entry }: Terms): string {
+  const { lastIndex, commitIndex, instances, keys } = summary;
+  if (keys !== undefined) return keys === 1 ? '1 key' : `${keys} keys`;
+  if (instances)
+    return commitIndex === 0 ? `nothing ${done}` : `${done} up to ${entry} ${commitIndex}`;
+  return `${log} to ${lastIndex}, ${done} to ${commitIndex}`;
+}

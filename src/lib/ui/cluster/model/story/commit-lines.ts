@@ -1,0 +1,125 @@
+/** Tells each commit once, when enough replicas have executed it. A busy replica shows only some of its steps. */
+import type { Command } from '#protocols/shared/contract/commands.ts';
+import { describeCommand } from '#protocols/shared/contract/command-text.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Terms } from '#protocols/shared/contract/terms.ts';
+import { isBacked, reached, type Witness } from '#runtime/room/witnesses.ts';
+import { keepTextsOf } from '../foreign/kept.ts';
+import type { Cut } from './causal-order.ts';
+import type { EventBook } from './event-book.ts';
+
+/** Commits of a batch that get a line each. If there are more, or some are missing, one line counts them. */
+const commitsToldMax = 3;
+/** Such a line keeps counting for this long, in ms. */
+const burstMs = 3_000;
+/** How long a commit waits, in ms, until enough seats name its command. */
+const commandMsMax = 1_000;
+/** Executed entries of one seat that wait for the others: a liar must not fill the memory with them. */
+const appliedMax = 16;
+
+/** How a replica executed an entry. */
+interface Applied extends Witness {
+  /** `null`: an entry without a command, such as a new leader's. */
+  readonly command: Command | null;
+  readonly from: ReplicaId;
+  readonly at: number;
+}
+
+interface Seat extends Witness {
+  /** The highest index that it says is committed. */
+  readonly upTo: number;
+  /** By index, the entries that are not told yet. */
+  readonly applied: Map<number, Applied>;
+}
+
+export class CommitLines {
+  /** The highest index that was told as committed. */
+  told = 0;
+  readonly #book: EventBook;
+  readonly #witness: (id: ReplicaId) => Witness;
+  readonly #seats = new Map<ReplicaId, Seat>();
+  /** The line that counts many commits, from `first` on, while it is fresh. */
+  #burst = { id: 0, first: 0, since: -Infinity };
+  #waitsSince: number | null = null;
+
+  constructor(book: EventBook, witness: (id: ReplicaId) => Witness) {
+    this.#book = book;
+    this.#witness = witness;
+  }
+
+  addCut({ heard, steps }: Cut, terms: Terms): void {
+    for (const { from, event } of steps) {
+      for (const effect of event.effects) {
+        if (effect.type !== 'apply' || effect.index <= this.told) continue;
+        const { applied, witnessesNeeded } = this.#reach(from, effect.index);
+        if (applied.size >= appliedMax) continue;
+        applied.set(effect.index, { command: effect.command, from, at: event.at, witnessesNeeded });
+      }
+    }
+    for (const { news } of terms.countsCommands ? heard : []) {
+      if (news.type === 'steps') this.#reach(news.from, news.batch.summary.commitIndex);
+    }
+    const seats = [...this.#seats.values()];
+    const upTo = reached(seats, (seat) => seat.upTo) ?? 0;
+    if (upTo <= this.told || !this.#tell(upTo, terms)) return;
+    this.told = upTo;
+    this.#waitsSince = null;
+    for (const { applied } of seats) {
+      for (const index of applied.keys()) if (index <= upTo) applied.delete(index);
+    }
+  }
+
+  forget(id: ReplicaId): void {
+    this.#seats.delete(id);
+  }
+
+  #reach(id: ReplicaId, index: number): Seat {
+    const { upTo = 0, applied = new Map<number, Applied>() } = this.#seats.get(id) ?? {};
+    const seat = { ...this.#witness(id), upTo: Math.max(upTo, index), applied };
+    this.#seats.set(id, seat);
+    return seat;
+  }
+
+  /** Returns `false` if the commits up to `upTo` still wait for their commands. */
+  #tell(upTo: number, terms: Terms): boolean {
+    const first = this.told + 1;
+    const now = this.#book.now();
+    const many = (from: number): string => terms.executedMany(upTo - from + 1, upTo);
+    const burst = this.#burst;
+    if (now - burst.since < burstMs && this.#book.retell(burst.id, many(burst.first))) return true;
+    const count = upTo - first + 1;
+    const length = count > commitsToldMax ? 0 : count;
+    const claims = Array.from({ length }, (_, i) => this.#claimsOn(first + i));
+    const entries = claims.flatMap((all) => confirming(all) ?? []);
+    if (entries.length === count) {
+      for (const [i, { command, from, at }] of entries.entries()) {
+        if (command) keepTextsOf(command);
+        const text = command && terms.executed(first + i, describeCommand(command));
+        if (text) this.#book.add(text, 'commit', [from], at);
+      }
+      return true;
+    }
+    this.#waitsSince ??= now;
+    const mayCome = length > 0 && claims.every((all) => all.length > 0);
+    if (mayCome && now - this.#waitsSince < commandMsMax) return false;
+    this.#burst = { id: this.#book.add(many(first), 'commit', []), first, since: now };
+    return true;
+  }
+
+  /** The earliest first. */
+  #claimsOn(index: number): readonly Applied[] {
+    const claims = [...this.#seats.values()].flatMap(({ applied }) => applied.get(index) ?? []);
+    return claims.sort((one, other) => one.at - other.at);
+  }
+}
+
+/** The claim with which enough seats name the same command. */
+function confirming(claims: readonly Applied[]): Applied | undefined {
+  const alike = new Map<string, readonly Applied[]>();
+  return claims.find((claim) => {
+    const key = JSON.stringify(claim.command);
+    const supporters = [...(alike.get(key) ?? []), claim];
+    alike.set(key, supporters);
+    return isBacked(supporters);
+  });
+}

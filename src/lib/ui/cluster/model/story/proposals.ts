@@ -1,0 +1,99 @@
+/**
+ * Signed statements name only digests. The commands behind a digest, and the replicas that got its proposal, are known
+ * from the summaries of replicas. Summaries soon forget a proposal that lost, so a screen remembers them here.
+ */
+import * as v from 'valibot';
+import { replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { inSentence } from '../foreign/tags.ts';
+import { batchText, putValueOf } from '../batch-text.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { ReplicaSummary, BatchSummary } from '#protocols/shared/contract/summary.ts';
+import type {
+  Accountability,
+  Evidence,
+  ProposalName,
+} from '#protocols/shared/kit/evidence/evidence.ts';
+import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
+import type { ProvedFork } from '#runtime/room/accountability/evidence-archive.ts';
+import { isBacked, ownReplica } from '#runtime/room/witnesses.ts';
+import type { Speakers } from './speakers.ts';
+import type { Notes } from '#runtime/platform/platform.ts';
+
+interface Report {
+  /** Its commands in short; empty if it has none. */
+  readonly text: string;
+  readonly receivers: readonly MemberId[];
+}
+
+/** By {@link proposalKey}. */
+export type Reports = Readonly<Record<string, Report>>;
+
+const noteSchema = v.pipe(
+  v.string(),
+  v.parseJson(),
+  v.record(v.string(), v.strictObject({ text: v.string(), receivers: v.array(replicaIdSchema) })),
+);
+
+export const proposalKey = ({ place, digest }: ProposalName): string => `${place} ${digest}`;
+
+/** A `put` reads as what it claims: `lunch = soup`. */
+export function proposalText(batch: BatchSummary): string {
+  const { command } = batch;
+  return command?.op === 'put'
+    ? `${inSentence(command.key)} = ${putValueOf(batch)}`
+    : batchText(batch);
+}
+
+/** Evidence comes within seconds of its proposals. */
+export const recentMax = 2_048;
+
+export class Proposals {
+  readonly #rules: Accountability | null;
+  readonly #witness: Speakers['witness'];
+  /** Oldest first. */
+  readonly #recent = new Map<string, Report>();
+  #named: Reports = {};
+  #keep: (text: string) => void = () => undefined;
+
+  constructor(protocol: RoomProtocolName, witness: Speakers['witness'] = () => ownReplica) {
+    this.#witness = witness;
+    this.#rules = protocolNamed(protocol).accountability;
+  }
+
+  /** Evidence comes back after a reload, but old summaries do not. So the tab keeps its reports in this note. */
+  keepIn(notes: Notes, note: string): void {
+    this.#keep = (text) => void notes.set(note, text);
+    const kept = v.safeParse(noteSchema, notes.get(note));
+    if (kept.success) this.#named = kept.output;
+  }
+
+  addSummary(from: MemberId, summary: ReplicaSummary): void {
+    const recent = this.#recent;
+    for (const held of this.#rules?.proposalsIn(summary) ?? []) {
+      const key = proposalKey(held);
+      const said = proposalText(held.batch);
+      const known = recent.get(key) ?? this.#named[key] ?? { text: said, receivers: [] };
+      const isNew = held.isReceived && !known.receivers.includes(from);
+      // A liar may have been the first to name the commands behind a digest.
+      const text = said !== '' && isBacked([this.#witness(from)]) ? said : known.text;
+      const receivers = isNew ? [...known.receivers, from] : known.receivers;
+      recent.set(key, isNew || text !== known.text ? { text, receivers } : known);
+      if (recent.size > recentMax) recent.delete(recent.keys().next().value as string);
+    }
+  }
+
+  /** The reports on the proposals that this evidence names. They are kept from now on. */
+  about(convictions: readonly Evidence[], fork: ProvedFork | null): Reports {
+    const votes = fork?.sides.flatMap((side) => side.votes.slice(0, 1)) ?? [];
+    for (const { body } of [...convictions.flatMap(({ parts }) => parts), ...votes]) {
+      const subject = this.#rules?.subjectOf(body);
+      if (!subject) continue;
+      const key = proposalKey(subject);
+      const report = this.#recent.get(key);
+      if (!report || report === this.#named[key]) continue;
+      this.#named = { ...this.#named, [key]: report };
+      this.#keep(JSON.stringify(this.#named));
+    }
+    return this.#named;
+  }
+}

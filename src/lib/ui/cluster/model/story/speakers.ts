@@ -1,0 +1,35 @@
+/** The members whose news become lines: their names, the weight of their word, and their share of the list. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { isBacked, type Witness } from '#runtime/room/witnesses.ts';
+
+/**
+ * Lines of one member at once, and then per second. Honest members stay below that, and a flood of notes or reports
+ * cannot scroll the lines of the others away.
+ */
+const linesAtOnceMax = 40;
+const linesPerSecond = 2;
+
+export class Speakers {
+  readonly name: (id: MemberId) => string;
+  readonly witness: (id: MemberId) => Witness;
+  readonly #now: () => number;
+  /** By member: when it has its whole share again, in ms. */
+  readonly #fullAt = new Map<MemberId, number>();
+
+  constructor(name: Speakers['name'], witness: Speakers['witness'], now: () => number) {
+    this.name = name;
+    this.witness = witness;
+    this.#now = now;
+  }
+
+  /** Whether `id` may add a line now. If so, the line is counted. */
+  mayTell(id: MemberId): boolean {
+    if (isBacked([this.witness(id)])) return true;
+    const now = this.#now();
+    const lineMs = 1_000 / linesPerSecond;
+    const fullAt = Math.max(now, this.#fullAt.get(id) ?? now) + lineMs;
+    if (fullAt - now > linesAtOnceMax * lineMs) return false;
+    this.#fullAt.set(id, fullAt);
+    return true;
+  }
+}

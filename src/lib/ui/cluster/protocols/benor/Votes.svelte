@@ -1,0 +1,113 @@
+<script lang="ts">
+  import { detailOf } from '#protocols/benor/summary.ts';
+  import { eraColour } from '#ui/base/kit/colours.ts';
+  import { eraOf, instanceRows } from '#ui/cluster/model/instances.ts';
+  import type { CloseUpProps } from '#ui/cluster/protocols/protocol-screen.ts';
+  import Dish from './Dish.svelte';
+  import Histogram from './Histogram.svelte';
+  import { doingOf, histogramOf, wordOf } from './room.ts';
+
+  /** The votes that each replica has counted in its phase, and how many phases the instances took. */
+  const { seats, switches }: CloseUpProps = $props();
+  const summaries = $derived(seats.map(({ summary }) => summary));
+  const histogram = $derived(histogramOf(summaries, switches));
+  const newest = $derived(instanceRows(seats, 1)[0]?.instance ?? 0);
+</script>
+
+<table class="small" aria-label="Votes">
+  <thead>
+    <tr class="soft">
+      <th scope="col">Phase</th>
+      <th scope="col">Wants</th>
+      <th scope="col">Reports</th>
+      <th scope="col">Proposals</th>
+    </tr>
+  </thead>
+  <tbody>
+    {#each seats as { id, name, summary, condition } (id)}
+      {#if summary?.instances}
+        {@const { value, tallies } = summary.instances.open}
+        <tr>
+          <th scope="row">
+            <span class="phase number" style:background={eraColour(eraOf(summary), 1)}>
+              {eraOf(summary) || '–'}
+            </span>
+            {name}
+            <span class="doing soft">
+              {condition === 'running' ? doingOf(summary, newest) : condition}
+            </span>
+          </th>
+          <td>
+            {#if value !== null}
+              <Dish {value} size={18} />
+              {wordOf(value)}
+              {#if detailOf(summary)?.hasFlipped}<span class="doing soft">by coin</span>{/if}
+            {/if}
+          </td>
+          {#each tallies as { needed, votes }, step (step)}
+            <td class:few={needed <= 3}>
+              {#each { length: needed }, i}
+                {@const vote = votes[i]}
+                <span class="vote" class:missing={!vote}>
+                  {#if vote}<Dish value={vote.value} size={16} />{/if}
+                </span>
+              {/each}
+              <span class="unseen">
+                {votes.length} of {needed}: {votes.map((vote) => wordOf(vote.value)).join(', ')}
+              </span>
+            </td>
+          {/each}
+        </tr>
+      {/if}
+    {/each}
+  </tbody>
+</table>
+{#if histogram.instances > 0}<Histogram {histogram} />{/if}
+<p class="small soft">
+  Why coins? Play <a href="#/network" target="_blank">You are the network</a>.
+</p>
+
+<style>
+  p {
+    margin: var(--s1);
+  }
+
+  th,
+  td {
+    position: relative;
+    padding: 1px var(--s1);
+  }
+
+  thead th,
+  .doing {
+    font-weight: var(--regular);
+  }
+
+  .few,
+  .doing {
+    white-space: nowrap;
+  }
+
+  .phase {
+    display: inline-block;
+    min-width: 1.7em;
+    color: var(--on-term);
+    text-align: center;
+    border-radius: var(--radius);
+  }
+
+  .vote {
+    display: inline-grid;
+    place-items: center;
+    width: 20px;
+    height: 20px;
+    margin: 1px;
+    vertical-align: middle;
+    border: 1px solid var(--line-strong);
+    border-radius: 4px;
+  }
+
+  .missing {
+    border-style: dashed;
+  }
+</style>

@@ -1,0 +1,57 @@
+<script lang="ts">
+  import { sharesByHand } from '#protocols/commoncoin/setting.ts';
+  import { detailOf } from '#protocols/commoncoin/summary.ts';
+  import type { MineProps } from '#ui/cluster/protocols/protocol-screen.ts';
+  import Envelope from './Envelope.svelte';
+  import { envelopeOf, envelopeSentence, outcomeOf, wordFor } from './rounds.ts';
+
+  /** The coin as the own replica knows it, what each side would mean for it, and the button for its share. */
+  const { seat, seats, switches, operate }: MineProps = $props();
+  const rounds = $derived(detailOf(seat.summary)?.rounds ?? []);
+  const round = $derived(rounds.findLast(({ left }) => left.length > 0));
+  const before = $derived(rounds.findLast(({ coin }) => coin !== null));
+  const open = $derived(seat.summary?.instances?.open);
+  const meanings = {
+    decides: (word: string) => `${word} is decided.`,
+    keeps: (word: string) => `you keep ${word}, for one more round.`,
+    takes: (word: string) => `you want ${word} in the next round.`,
+  };
+</script>
+
+{#if round}
+  {@const envelope = envelopeOf(seats, [round])}
+  <section class="stack" aria-label="My coin">
+    <Envelope {envelope} />
+    <h3>Round {round.round}: {envelopeSentence(envelope)}</h3>
+    {#if round.coin === null && open?.phase}
+      {#if before && before.coin !== null}
+        <p class="soft">The coin of round {before.round} showed {wordFor(before.coin)}.</p>
+      {/if}
+      {#each [1, 0] as const as side (side)}
+        {@const { verb, word } = outcomeOf(round.left, side)}
+        <p><b>If it shows {wordFor(side)}:</b> {meanings[verb](word)}</p>
+      {/each}
+    {/if}
+    {#if switches.includes(sharesByHand.name)}
+      <button
+        type="button"
+        class:primary={open?.wantsToss}
+        aria-disabled={!open?.wantsToss}
+        onclick={() => operate({ type: 'toss' })}
+      >
+        Give my share
+      </button>
+    {/if}
+  </section>
+{/if}
+
+<style>
+  h3 {
+    font-size: var(--t-l);
+  }
+
+  button {
+    min-height: 52px;
+    font-size: var(--t-l);
+  }
+</style>

@@ -1,0 +1,169 @@
+<script lang="ts">
+  import { eraColour } from '#ui/base/kit/colours.ts';
+  import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
+  import type { CloseUpProps } from '#ui/cluster/protocols/protocol-screen.ts';
+  import Envelope from './Envelope.svelte';
+  import { envelopeSentence, outcomeOf, roundsOf, wordFor } from './rounds.ts';
+
+  /** The coin of the newest round, the moment that binds the round, and what each replica made of each coin. */
+  const { seats, Explained }: CloseUpProps = $props();
+  const view = $derived(roundsOf(seats));
+</script>
+
+{#if view}
+  {@const { round, envelope, binding } = view.shown}
+  {@const { stage } = binding}
+  <section class="stack" aria-label="The coin">
+    <div class="now row wrap">
+      <Envelope {envelope} />
+      <div class="told stack">
+        <h3>Instance {view.instance}, round {round}</h3>
+        <ol aria-label="Steps of the round">
+          <li class="done">Vote</li>
+          {#if stage === 'unbound'}
+            <li class="left-out">Not confirmed</li>
+          {:else}
+            <li class:done={stage === 'bound'}>Confirm</li>
+            <li class="bound" class:done={stage === 'bound'}>Votes final</li>
+          {/if}
+          <li class:done={envelope.seals.some(({ share }) => share === 'given')}>Shares</li>
+          <li class:done={envelope.coin !== null}>Coin</li>
+        </ol>
+        <p role="status"><Explained text="{binding.text} {envelopeSentence(envelope)}" /></p>
+      </div>
+    </div>
+    <ScrollRegion role="group" label="Rounds">
+      <table style:min-width="{90 + 62 * seats.length}px">
+        <thead>
+          <tr>
+            <th scope="col" class="first">Round</th>
+            {#each seats as { id, name, liar } (id)}
+              <th scope="col">
+                {name}{#if liar}<span class="tone-fail">, lies</span>{/if}
+              </th>
+            {/each}
+          </tr>
+        </thead>
+        <tbody>
+          {#each view.rows as { round, cells, envelope: { coin } } (round)}
+            <tr>
+              <th scope="row">
+                <b class="number" style:background={eraColour(round, 1)}>{round}</b>
+                {coin === null ? 'closed' : wordFor(coin)}
+              </th>
+              {#each cells as cell, i (i)}
+                <td>
+                  {#if cell && !seats[i]?.liar}
+                    {@const { left, coin } = cell}
+                    {@const outcome = coin === null ? null : outcomeOf(left, coin)}
+                    <span class="soft">
+                      {left.length === 1
+                        ? `only ${left.map(wordFor).join()}`
+                        : ['votes', '', 'both'][left.length]}
+                    </span>
+                    {#if outcome}
+                      <span class={outcome.verb}>{outcome.verb} {outcome.word}</span>
+                    {/if}
+                  {/if}
+                </td>
+              {/each}
+            </tr>
+          {/each}
+        </tbody>
+      </table>
+    </ScrollRegion>
+  </section>
+{/if}
+
+<style>
+  section {
+    flex: none;
+    grid-template-columns: minmax(0, 1fr);
+    padding-bottom: var(--s2);
+    font-size: var(--t-s);
+  }
+
+  .now {
+    gap: var(--s2) var(--s4);
+  }
+
+  .told {
+    flex: 1 1 220px;
+  }
+
+  h3 {
+    font-size: var(--t-m);
+  }
+
+  p {
+    min-height: 4.05em;
+    line-height: 1.35;
+  }
+
+  ol {
+    display: flex;
+    gap: 3px;
+    font-size: var(--t-xs);
+  }
+
+  li {
+    flex: 1;
+    padding-right: var(--s1);
+    color: var(--ink-soft);
+    white-space: nowrap;
+    border-top: 4px dotted var(--line-strong);
+  }
+
+  .done {
+    color: var(--ink);
+    font-weight: var(--bold);
+    border-top: 4px solid var(--ink);
+  }
+
+  .bound.done {
+    color: var(--ok);
+    border-color: var(--ok);
+  }
+
+  .left-out {
+    flex: 2;
+    color: var(--unknown);
+    border-color: transparent;
+  }
+
+  table {
+    font-size: var(--t-xs);
+    table-layout: fixed;
+  }
+
+  .first {
+    width: 78px;
+  }
+
+  th,
+  td {
+    padding: 2px;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+
+  tbody tr {
+    border-top: 1px solid var(--line);
+  }
+
+  td span {
+    display: block;
+    line-height: 1.25;
+  }
+
+  .number {
+    padding: 1px 6px;
+    color: var(--on-term);
+    border-radius: 4px;
+  }
+
+  .decides {
+    color: var(--ok);
+    font-weight: var(--bold);
+  }
+</style>

@@ -1,0 +1,147 @@
+<script lang="ts">
+  import { detailOf } from '#protocols/honeybadger/summary.ts';
+  import { eraColour } from '#ui/base/kit/colours.ts';
+  import type { CloseUpProps } from '#ui/cluster/protocols/protocol-screen.ts';
+  import { cellsOf, sentenceOf, stages } from './batches.ts';
+  import { typicalOf } from '#ui/cluster/model/backed.ts';
+
+  /** The newest slot as one replica sees it: a row for each batch, from its broadcast to its content. */
+  const { seats, Explained }: CloseUpProps = $props();
+
+  let chosen = $state<string | null>(null);
+  const witnesses = $derived(seats.filter(({ summary }) => summary?.detail));
+  const witness = $derived(witnesses.find(({ id }) => id === chosen) ?? typicalOf(witnesses));
+  const slot = $derived(witness?.summary ? detailOf(witness.summary) : null);
+  const names = $derived(seats.map(({ name }) => name));
+</script>
+
+{#if slot && witness}
+  {@const { n, proposals } = slot}
+  <section
+    class="stack tight"
+    aria-label="Slot {n}, as {witness.name} sees it"
+    style:--slot={eraColour(n, 1)}
+  >
+    <header class="row spread">
+      <h3 class="number">Slot {n}</h3>
+      <label class="soft">
+        As seen by
+        <select value={witness.id} onchange={({ currentTarget }) => (chosen = currentTarget.value)}>
+          {#each witnesses as { id, name } (id)}<option value={id} translate="no">
+              {name}
+            </option>{/each}
+        </select>
+      </label>
+    </header>
+    <table aria-label="Batches">
+      <thead>
+        <tr class="soft">
+          <th scope="col">Batch of</th>
+          {#each stages as stage, i (stage)}<th scope="col">{i + 1}. {stage}</th>{/each}
+        </tr>
+      </thead>
+      <tbody>
+        {#each proposals as proposal, place (place)}
+          <tr>
+            <th scope="row">{names[place]}</th>
+            {#each cellsOf(proposal, proposals.length) as { text, state, share = 0 }, i (i)}
+              <td class={state} style:--share="{100 * share}%">{text}</td>
+            {/each}
+          </tr>
+        {/each}
+      </tbody>
+    </table>
+    <p><Explained text={sentenceOf(proposals, names)} /></p>
+    <p class="soft note">
+      No timer decides anything. A replica only uses one to ask for lost messages.
+    </p>
+  </section>
+{/if}
+
+<style>
+  section {
+    flex: none;
+    min-width: 0;
+    font-size: var(--t-s);
+  }
+
+  h3 {
+    padding: 2px var(--s2);
+    color: var(--on-term);
+    font-size: var(--t-m);
+    background: var(--slot);
+    border-radius: 4px;
+  }
+
+  select {
+    width: auto;
+    max-width: 9em;
+    padding: 0 var(--s1);
+    font-size: inherit;
+  }
+
+  table {
+    border-spacing: 3px;
+    table-layout: fixed;
+    border-collapse: separate;
+  }
+
+  th,
+  td {
+    padding: 3px var(--s1);
+    line-height: 1.2;
+    text-align: center;
+  }
+
+  thead th {
+    padding: 0;
+    font-size: var(--t-xs);
+    font-weight: var(--regular);
+  }
+
+  tr > :first-child {
+    width: 14%;
+    padding-left: 0;
+    text-align: left;
+  }
+
+  tr > :last-child {
+    width: 37%;
+  }
+
+  td {
+    border: 1px solid transparent;
+    border-radius: 4px;
+  }
+
+  .ahead {
+    color: var(--ink-soft);
+    border: 1px dashed var(--line-strong);
+  }
+
+  .working {
+    background: linear-gradient(90deg, var(--slot) var(--share), transparent 0) bottom / 100% 3px
+      no-repeat;
+    border-color: var(--ink);
+  }
+
+  .done {
+    color: var(--on-term);
+    font-weight: var(--semibold);
+    background: var(--slot);
+  }
+
+  .out {
+    color: var(--ink-soft);
+    background: var(--sunken);
+  }
+
+  p {
+    max-width: 68ch;
+    line-height: 1.35;
+  }
+
+  .note {
+    font-size: var(--t-xs);
+  }
+</style>

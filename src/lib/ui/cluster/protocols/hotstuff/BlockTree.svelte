@@ -1,0 +1,157 @@
+<script lang="ts">
+  import type { Attachment } from 'svelte/attachments';
+  import type { CloseUpProps } from '#ui/cluster/protocols/protocol-screen.ts';
+  import { certificatesOf } from '#protocols/hotstuff/setting.ts';
+  import Certificates from './Certificates.svelte';
+  import { layoutOf } from './layout.ts';
+  import { pipelineOf, type ChainVariant } from './pipeline.ts';
+  import PipelineStages from './PipelineStages.svelte';
+  import { rowsOf, type TreeTableRow } from './rows.ts';
+  import { leadersWords, troubleWords } from './timeouts.ts';
+  import { drawTree } from './tree.ts';
+  import TreeLines from './TreeLines.svelte';
+  import TreeRow from './TreeRow.svelte';
+
+  /** The block tree, growing downwards, with its certificates and the place of each replica. */
+  interface Props extends CloseUpProps {
+    readonly variant: ChainVariant;
+  }
+  const { seats, switches, variant, Explained }: Props = $props();
+
+  /** `null`: the newest block. */
+  let pinned = $state<string | null>(null);
+
+  const drawn = $derived(drawTree(seats));
+  const rows = $derived(drawn ? rowsOf(drawn) : []);
+  const layout = $derived(drawn ? layoutOf(rows, drawn) : null);
+  const pipeline = $derived(drawn ? pipelineOf(drawn, variant) : null);
+  const trouble = $derived(drawn ? troubleWords(drawn, pipeline?.waits ?? '') : '');
+  const rest = $derived(drawn?.foremost.tree.resting ? 'Nothing to order: the chain rests.' : '');
+  const said = $derived(`${pipeline?.text ?? ''}.`);
+  const blocks = $derived(rows.filter((row) => row.kind === 'block'));
+  const chosen = $derived(blocks.find(({ block }) => block.digest === pinned) ?? blocks.at(-1));
+
+  const keyOf = (row: TreeTableRow) =>
+    row.kind === 'block'
+      ? `block ${row.block.digest}`
+      : row.kind + ('views' in row ? row.views : '');
+
+  function step(event: KeyboardEvent & { readonly currentTarget: HTMLElement }) {
+    const by = { ArrowUp: -1, ArrowDown: 1, Home: -blocks.length, End: blocks.length }[event.key];
+    if (by === undefined) return;
+    event.preventDefault();
+    const buttons = [...event.currentTarget.querySelectorAll('button')];
+    const at = buttons.findIndex((button) => button === document.activeElement) + by;
+    buttons[Math.max(0, Math.min(buttons.length - 1, at))]?.focus();
+  }
+
+  let isFollowing = true;
+  const watch = ({ currentTarget: { scrollHeight, scrollTop, clientHeight } }: Scrolled) =>
+    (isFollowing = scrollHeight - scrollTop - clientHeight < 60);
+  type Scrolled = UIEvent & { readonly currentTarget: HTMLElement };
+
+  /** Keeps the newest row in sight, unless somebody scrolled up. */
+  function follow(height: number): Attachment<HTMLElement> {
+    return (node) => {
+      if (height > 0 && isFollowing) node.scrollTop = node.scrollHeight;
+    };
+  }
+</script>
+
+{#if drawn && layout && pipeline}
+  <section class="stack" aria-label="Block tree">
+    <p class="leads number">{leadersWords(drawn)}</p>
+    <PipelineStages {pipeline} />
+    <p class="status number" class:trouble={trouble !== ''}>
+      <Explained text={trouble || rest || said} />
+    </p>
+    <div
+      class="tree"
+      style:--lanes="{layout.width}px"
+      onscroll={watch}
+      {@attach follow(layout.height)}
+    >
+      <div class="rows" style:height="{layout.height}px">
+        <TreeLines {rows} {layout} />
+        <!-- svelte-ignore a11y_no_noninteractive_element_interactions (arrow keys move among its buttons) -->
+        <ol aria-label="Blocks, oldest first" onkeydown={step}>
+          {#each rows as row (keyOf(row))}
+            <TreeRow
+              {row}
+              chosen={row === chosen}
+              onChoose={(digest) =>
+                (pinned = digest === blocks.at(-1)?.block.digest ? null : digest)}
+            />
+          {/each}
+        </ol>
+      </div>
+    </div>
+    <p class="detail"><Explained text={chosen?.description ?? 'No block has been proposed.'} /></p>
+    <Certificates
+      n={drawn.names.length}
+      quorum={drawn.foremost.tree.quorum}
+      aggregate={certificatesOf(switches) === 'aggregate'}
+    />
+  </section>
+{/if}
+
+<style>
+  section {
+    --gutter: 56px;
+    flex: none;
+    min-width: 0;
+    font-size: var(--t-s);
+    line-height: 1.35;
+    container-type: inline-size;
+  }
+
+  .leads {
+    font-weight: var(--semibold);
+  }
+
+  .status {
+    min-height: 1.35em;
+    color: var(--ink-soft);
+    text-wrap: pretty;
+  }
+
+  .status:not(.trouble)::first-letter {
+    text-transform: uppercase;
+  }
+
+  .trouble {
+    color: var(--unknown);
+  }
+
+  .tree {
+    overflow: auto;
+    background: var(--raised);
+    border: 1px solid var(--line);
+    border-radius: var(--radius);
+  }
+
+  .rows {
+    position: relative;
+  }
+
+  .detail {
+    min-height: 4.05em;
+    text-wrap: pretty;
+  }
+
+  @media (--narrow) {
+    .status {
+      min-height: 2.7em;
+    }
+  }
+
+  @media (--not-narrow) {
+    .detail {
+      min-height: 2.7em;
+    }
+
+    .tree {
+      max-height: 40vh;
+    }
+  }
+</style>

@@ -1,0 +1,160 @@
+<script lang="ts">
+  import BlockBox from './BlockBox.svelte';
+  import { batchText } from '#ui/cluster/model/batch-text.ts';
+  import { boxWidth, heightOf, laneX } from './layout.ts';
+  import MarkChip from './MarkChip.svelte';
+  import type { TreeTableRow } from './rows.ts';
+
+  /** One row of the picture. Pressing a block shows everything known about it. */
+  interface Props {
+    readonly row: TreeTableRow;
+    readonly chosen: boolean;
+    readonly onChoose: (digest: string) => void;
+  }
+  const { row, chosen, onChoose }: Props = $props();
+</script>
+
+<li class={row.kind} style:height="{heightOf(row)}px">
+  {#if row.kind === 'block'}
+    {@const { block } = row}
+    <button
+      class="quiet"
+      class:chosen
+      type="button"
+      tabindex={chosen ? 0 : -1}
+      aria-label={row.description}
+      onclick={() => onChoose(block.digest)}
+      onfocus={() => onChoose(block.digest)}
+    >
+      <span class="gutter number">
+        <span>view {block.view}</span>
+        <span class="who">{row.proposer}</span>
+      </span>
+      <span class="lanes" style:padding-left="{laneX(block.lane) - boxWidth / 2}px">
+        <BlockBox {block} />
+      </span>
+      <span class="content {block.standing}">
+        <span class="batch mono ellipsis">{batchText(block.batch) || 'empty block'}</span>
+        <span class="second row loose">
+          <span class="says">{row.says}</span>
+          {#each row.marks as mark (mark.kind)}<MarkChip {mark} />{/each}
+        </span>
+      </span>
+    </button>
+  {:else}
+    <span class="gutter number">{row.kind === 'root' ? '' : row.views}</span>
+    <span class="lanes"></span>
+    <span class="content">
+      <span class="text">{row.text}</span>
+      {#if row.kind === 'root'}
+        {#each row.marks as mark (mark.kind)}<MarkChip {mark} />{/each}
+      {/if}
+    </span>
+  {/if}
+</li>
+
+<style>
+  li,
+  button {
+    display: grid;
+    grid-template-columns: var(--gutter) var(--lanes) minmax(124px, 1fr);
+    align-items: center;
+  }
+
+  button {
+    grid-column: 1 / -1;
+    justify-content: stretch;
+    gap: 0;
+    height: 100%;
+    padding: 0;
+    font-weight: var(--regular);
+    text-align: left;
+    border: 0;
+  }
+
+  .chosen {
+    background: var(--sunken);
+  }
+
+  .gutter {
+    display: grid;
+    padding-left: 6px;
+    overflow: hidden;
+    color: var(--ink-soft);
+    font-size: var(--t-xs);
+    line-height: 1.25;
+    white-space: nowrap;
+  }
+
+  .who {
+    overflow: hidden;
+    color: var(--ink);
+    font-weight: var(--semibold);
+    text-overflow: ellipsis;
+  }
+
+  .content {
+    display: grid;
+    container-type: inline-size;
+    min-width: 0;
+    padding: 0 var(--s2) 0 var(--s1);
+    font-size: var(--t-s);
+    line-height: 1.3;
+  }
+
+  li:not(.block) .content {
+    display: flex;
+    gap: var(--s2);
+    align-items: center;
+    overflow: hidden;
+    color: var(--ink-soft);
+    font-size: var(--t-xs);
+    line-height: 1.2;
+    white-space: nowrap;
+  }
+
+  .text {
+    display: -webkit-box;
+    overflow: hidden;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 2;
+    line-clamp: 2;
+    white-space: normal;
+  }
+
+  .batch {
+    font-weight: var(--semibold);
+  }
+
+  .second {
+    height: 1.3em;
+    overflow: hidden;
+    white-space: nowrap;
+  }
+
+  .says {
+    color: var(--ink-soft);
+    font-size: var(--t-xs);
+  }
+
+  /* A mark says as much as the word beside it. */
+  @container (max-width: 200px) {
+    /* This type is narrower, so the value at the end of a command stays in sight. */
+    .batch {
+      font-family: inherit;
+    }
+
+    .says:not(:only-child) {
+      position: absolute;
+      width: 1px;
+      height: 1px;
+      overflow: hidden;
+      clip-path: inset(50%);
+    }
+  }
+
+  .abandoned .batch {
+    color: var(--ink-faint);
+    font-weight: var(--regular);
+  }
+</style>

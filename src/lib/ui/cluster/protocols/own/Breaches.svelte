@@ -1,0 +1,42 @@
+<script lang="ts">
+  import type { CloseUpProps } from '#ui/cluster/protocols/protocol-screen.ts';
+  import { breachesOf, conflictOf } from './breaches.ts';
+
+  /** Whose replica has broken which rule since its last start. */
+  const { seats }: CloseUpProps = $props();
+  const breaches = $derived(breachesOf(seats));
+  const conflict = $derived(conflictOf(seats));
+</script>
+
+<section class="small" aria-label="Broken rules" aria-live="polite">
+  {#if breaches.length > 0 || conflict !== ''}
+    <ul class="stack tight wash-fail">
+      {#each breaches as { seat, sentence, rule } (seat.id)}
+        <li><strong>{sentence}</strong> <span>{rule}</span></li>
+      {/each}
+      {#if conflict !== ''}<li><strong>{conflict}</strong></li>{/if}
+      <li>
+        <span>Each replica checks only its own messages. Nobody is blamed on another’s word.</span>
+      </li>
+    </ul>
+  {:else}
+    <p class="soft">No replica reports a broken rule.</p>
+  {/if}
+</section>
+
+<style>
+  section {
+    flex: none;
+    margin-bottom: var(--s2);
+  }
+
+  ul {
+    padding: var(--s2) var(--s3);
+    line-height: 1.3;
+    border-radius: var(--radius);
+  }
+
+  span {
+    color: var(--ink);
+  }
+</style>

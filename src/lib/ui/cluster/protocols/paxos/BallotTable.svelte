@@ -1,0 +1,140 @@
+<script lang="ts">
+  import { eraColour } from '#ui/base/kit/colours.ts';
+  import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
+  import type { SeatView } from '#ui/cluster/model/seat.ts';
+  import ValueKey from '#ui/cluster/protocols/ValueKey.svelte';
+  import type { BallotRow } from './table.ts';
+
+  /** A row for each ballot, the highest on top, and a column for each acceptor. */
+  const {
+    seats,
+    rows,
+  }: { readonly seats: readonly SeatView[]; readonly rows: readonly BallotRow[] } = $props();
+
+  const rowsMax = 10;
+  const shown = $derived(rows.slice(0, rowsMax));
+  const cards = $derived(
+    new Set(shown.flatMap(({ cells }) => cells.flatMap(({ card }) => card ?? []))),
+  );
+</script>
+
+<ScrollRegion role="group" label="Ballots and acceptors">
+  <table class="ruled">
+    <thead>
+      <tr>
+        <th scope="col">Ballot</th>
+        {#each seats as { id, name, condition } (id)}
+          <th scope="col">
+            {name}{#if condition === 'crashed'}<small>crashed</small>{/if}
+          </th>
+        {/each}
+      </tr>
+    </thead>
+    <tbody>
+      {#each shown as row (`${row.ballot} ${row.step}`)}
+        <tr style:--ballot={eraColour(row.ballot, 1)}>
+          <th scope="row" style:padding-left="{Math.min(row.side, 3) * 1.5}em">
+            <b>{row.ballot}{row.step > 0 ? `.${row.step}` : ''}</b>
+            {row.owner}
+            <small class:overruled={row.isOverruled}>{row.note}</small>
+            {#if row.chosen}<small class="chosen">chosen here</small>{/if}
+          </th>
+          {#each row.cells as { card, promise, isClosed }, i (i)}
+            <td class:closed={isClosed}>
+              {#if card}
+                <span
+                  class="card"
+                  translate="no"
+                  class:chosen={card === row.chosen}
+                  style:background={card.colour}
+                >
+                  {card.name}
+                </span>
+              {/if}
+              {#if promise}<span class="bar {promise}">promised</span>{/if}
+            </td>
+          {/each}
+        </tr>
+      {/each}
+    </tbody>
+  </table>
+</ScrollRegion>
+<ValueKey values={[...cards]} />
+
+<style>
+  table {
+    border-spacing: 3px 0;
+    border-collapse: separate;
+    font-size: var(--t-s);
+  }
+
+  th,
+  td {
+    padding: 2px 0;
+    text-align: center;
+    vertical-align: bottom;
+  }
+
+  tr > :first-child {
+    font-weight: var(--regular);
+    text-align: left;
+  }
+
+  small {
+    display: block;
+    color: var(--ink-soft);
+    font-size: var(--t-xs);
+    font-weight: var(--regular);
+  }
+
+  .overruled {
+    text-decoration: line-through;
+  }
+
+  small.chosen {
+    color: var(--ok);
+    font-weight: var(--bold);
+  }
+
+  b,
+  .card,
+  .bar {
+    border-radius: 4px;
+    background: var(--ballot);
+    color: var(--on-term);
+  }
+
+  b {
+    padding: 1px 6px;
+  }
+
+  .card {
+    display: block;
+    max-width: 14ch;
+    white-space: nowrap;
+    margin: 4px auto;
+    padding: 4px;
+    font-weight: var(--semibold);
+  }
+
+  .card.chosen {
+    outline: 2px solid var(--ok);
+    outline-offset: -2px;
+  }
+
+  .bar {
+    display: block;
+    font-size: var(--t-xs);
+    line-height: 1.2;
+  }
+
+  .bar.earlier {
+    border-bottom: 2px solid var(--ballot);
+    background: var(--surface);
+    color: var(--ink-soft);
+  }
+
+  .closed {
+    background: repeating-linear-gradient(135deg, var(--line) 0 1px, transparent 1px 7px);
+  }
+</style>

@@ -1,0 +1,34 @@
+<script lang="ts">
+  import type { CloseUpProps } from '#ui/cluster/protocols/protocol-screen.ts';
+  import { timeOn } from '#ui/cluster/time/clock.ts';
+  import { timesOf } from './table.ts';
+
+  /** Runs from the moment when a value is chosen until the first replica knows it. */
+  const { time, slot }: Pick<CloseUpProps, 'time'> & { readonly slot: number } = $props();
+
+  const tickMs = 100;
+  let now = $derived(timeOn(time.clock));
+  const { chosenAt, knownAt } = $derived(timesOf(time.run.moments, slot, timeOn(time.clock)));
+  const ms = $derived(chosenAt === null ? 0 : Math.max(0, (knownAt ?? now) - chosenAt));
+
+  $effect(() => {
+    if (knownAt !== null || time.clock.rate === 0) return;
+    const timer = setInterval(() => (now = timeOn(time.clock)), tickMs);
+    return () => clearInterval(timer);
+  });
+</script>
+
+{#if knownAt === null || ms > 0}
+  <span role="timer">
+    {knownAt === null ? 'Unknown for' : 'It was unknown for'}
+    <b>{(ms / 1_000).toFixed(1)} s</b>
+  </span>
+{/if}
+
+<style>
+  b {
+    color: var(--ok);
+    font-size: var(--t-l);
+    font-variant-numeric: tabular-nums;
+  }
+</style>

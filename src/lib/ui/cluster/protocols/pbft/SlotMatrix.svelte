@@ -1,0 +1,100 @@
+<script lang="ts">
+  import { detailOf } from '#protocols/pbft/summary.ts';
+  import { eraColour } from '#ui/base/kit/colours.ts';
+  import type { CloseUpProps } from '#ui/cluster/protocols/protocol-screen.ts';
+  import SlotHeader from './SlotHeader.svelte';
+  import { markWords, matrixOf } from './slots.ts';
+  import VoteMark from './VoteMark.svelte';
+  import VoteTable from './VoteTable.svelte';
+  import { typicalOf } from '#ui/cluster/model/backed.ts';
+
+  /** One slot as one replica sees it: who voted, which votes count, and how many are missing. */
+  const { seats, Explained }: CloseUpProps = $props();
+
+  const marks = ['none', 'early', 'counted', 'late', 'conflicting'] as const;
+
+  let chosenWitness = $state<string | null>(null);
+  /** `null`: the slot that is being agreed on, or the newest. */
+  let pinned = $state<number | null>(null);
+
+  const witnesses = $derived(seats.filter(({ summary }) => summary && detailOf(summary)));
+  const witness = $derived(
+    witnesses.find((seat) => seat.id === chosenWitness) ?? typicalOf(witnesses),
+  );
+  const rows = $derived((witness?.summary && detailOf(witness.summary)?.slots) ?? []);
+  const current = $derived(rows.find(({ executed }) => !executed) ?? rows.at(-1));
+  const slot = $derived(rows.find(({ n }) => n === pinned) ?? current);
+  const at = $derived(slot ? rows.indexOf(slot) : -1);
+  const matrix = $derived(slot && witness?.summary ? matrixOf(slot, witness.summary, seats) : null);
+  const colour = $derived(eraColour(slot?.view ?? null, 0));
+  const forgotten = $derived(witness?.summary?.snapshotIndex ?? 0);
+
+  function step(by: number) {
+    const next = rows[at + by];
+    if (next) pinned = at + by === rows.length - 1 ? null : next.n;
+  }
+</script>
+
+{#if slot && matrix && witness}
+  <section class="stack" aria-label="Slot {slot.n}, as {witness.name} sees it">
+    <SlotHeader
+      {slot}
+      {colour}
+      {witness}
+      {witnesses}
+      hasEarlier={at > 0}
+      hasLater={at < rows.length - 1}
+      onStep={step}
+      onWitness={(id) => (chosenWitness = id)}
+    />
+    <VoteTable {matrix} {colour} />
+    <p class="says" role="status"><Explained text={matrix.text} /></p>
+    <div class="key">
+      <ul aria-label="Marks">
+        {#each marks as mark (mark)}
+          <li><VoteMark {mark} letters="P" {colour} />{markWords[mark]}</li>
+        {/each}
+      </ul>
+      {#if slot.digest}<span>digest <code translate="no">{slot.digest}</code></span>{/if}
+    </div>
+  </section>
+{:else if forgotten > 0}
+  <p class="soft says">
+    Everything up to slot {forgotten} is executed, and a quorum proved that it holds the same state: its
+    votes are forgotten.
+  </p>
+{/if}
+
+<style>
+  section {
+    flex: none;
+    min-width: 0;
+    container-type: inline-size;
+  }
+
+  .says {
+    max-width: 68ch;
+    font-size: var(--t-s);
+    line-height: 1.35;
+    text-wrap: pretty;
+  }
+
+  .key {
+    justify-content: space-between;
+    color: var(--ink-soft);
+    font-size: var(--t-xs);
+  }
+
+  .key,
+  .key ul {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 2px var(--s3);
+  }
+
+  .key li {
+    display: flex;
+    gap: 4px;
+    align-items: center;
+  }
+</style>

@@ -1,0 +1,80 @@
+/** What screens draw for each protocol. All have their own terms; some also have a picture. */
+import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
+import { votesCollected as progress } from './hotstuff/progress.ts';
+import { instanceProgress } from '#ui/cluster/model/instances.ts';
+import { progressOf } from './pbft/slots.ts';
+import { votesCounted } from './tendermint/progress.ts';
+import type { ProtocolPicture, ProtocolScreen } from './protocol-screen.ts';
+
+/** By the protocol's name. The others have only the table of their logs. */
+const pictures: Readonly<Record<string, Partial<ProtocolPicture>>> = {
+  paxos: { closeUp: () => import('./paxos/Ballots.svelte'), wall: () => import('./paxos/wall.ts') },
+  multipaxos: {
+    closeUp: () => import('./paxos/Ballots.svelte'),
+    wall: () => import('./paxos/wall.ts'),
+  },
+  fastpaxos: {
+    closeUp: () => import('./paxos/Ballots.svelte'),
+    wall: () => import('./paxos/wall.ts'),
+  },
+  vr: { closeUp: () => import('./vr/LogChoice.svelte'), wall: () => import('./vr/wall.ts') },
+  zab: { closeUp: () => import('./zab/Phases.svelte'), wall: () => import('./zab/wall.ts') },
+  honeybadger: {
+    closeUp: () => import('./honeybadger/Batches.svelte'),
+    wall: () => import('./honeybadger/wall.ts'),
+  },
+  pbft: {
+    closeUp: () => import('./pbft/SlotMatrix.svelte'),
+    wall: () => import('./pbft/wall.ts'),
+    progress: progressOf,
+  },
+  tendermint: {
+    closeUp: () => import('./tendermint/Rounds.svelte'),
+    wall: () => import('./tendermint/wall.ts'),
+    progress: votesCounted,
+  },
+  hotstuff: {
+    closeUp: () => import('./hotstuff/ChainedTree.svelte'),
+    wall: () => import('./hotstuff/wall.ts'),
+    progress,
+  },
+  jolteon: {
+    closeUp: () => import('./hotstuff/JolteonTree.svelte'),
+    wall: () => import('./hotstuff/wall.ts'),
+    progress,
+  },
+  basichotstuff: {
+    closeUp: () => import('./hotstuff/BasicTree.svelte'),
+    wall: () => import('./hotstuff/wall.ts'),
+    progress,
+  },
+  noconsensus: {
+    copies: () => import('./noconsensus/Copies.svelte'),
+    wall: () => import('./noconsensus/wall.ts'),
+    losses: () => import('./noconsensus/copies.ts'),
+  },
+  own: { closeUp: () => import('./own/Breaches.svelte'), wall: () => import('./own/wall.ts') },
+  generals: {
+    closeUp: () => import('./generals/Reports.svelte'),
+    wall: () => import('./generals/wall.ts'),
+    mine: () => import('./generals/MyOrders.svelte'),
+  },
+  benor: {
+    closeUp: () => import('./benor/Votes.svelte'),
+    wall: () => import('./benor/wall.ts'),
+    mine: () => import('./benor/MyCoin.svelte'),
+  },
+  commoncoin: {
+    closeUp: () => import('./commoncoin/Rounds.svelte'),
+    wall: () => import('./commoncoin/wall.ts'),
+    mine: () => import('./commoncoin/MyShare.svelte'),
+  },
+};
+
+export function screenOf(name: RoomProtocolName): ProtocolScreen {
+  const { terms, instances = null, isUnordered = false } = protocolNamed(name);
+  const progress: ProtocolPicture['progress'] = (summary) =>
+    instances && instanceProgress(summary, instances);
+  const none = { closeUp: null, copies: null, losses: null, wall: null, mine: null };
+  return { terms, instances, isUnordered, ...none, progress, ...pictures[name] };
+}

@@ -1,0 +1,22 @@
+/** What a replica of Tendermint waits for, for its node on the ring. */
+import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import { detailOf, marks } from '#protocols/tendermint/summary.ts';
+import type { SeatProgress } from '#ui/cluster/model/seat.ts';
+
+/** The votes that it has for the proposal of its round; `null` while there is none. */
+export function votesCounted(summary: ReplicaSummary): SeatProgress | null {
+  const detail = detailOf(summary);
+  const height = detail?.heights.at(-1);
+  const round = height?.rounds.at(-1);
+  const value = round?.proposal?.value ?? marks.unnamed;
+  if (!detail || !height || !round || value === marks.unnamed) return null;
+  const [letters, kind] =
+    height.locked?.round === round.round
+      ? (['PC', 'precommits'] as const)
+      : (['PV', 'prevotes'] as const);
+  const count = round[kind].split(value).length - 1;
+  return {
+    brief: `${letters} ${count}/${detail.quorum}`,
+    text: `height ${height.n}, round ${round.round}: ${kind} ${count} of ${detail.quorum}`,
+  };
+}

@@ -1,0 +1,318 @@
+/**
+ * One height as a table: a row for each round, two votes for each replica. Each column comes from that replica's own
+ * summary. If that lacks a vote, as after a restart, the vote comes from a replica that received it.
+ */
+import { byzantineQuorum } from '#protocols/shared/contract/quorum.ts';
+import { batchText } from '#ui/cluster/model/batch-text.ts';
+import { list } from '#protocols/shared/contract/words.ts';
+import { proposerOf } from '#protocols/tendermint/rules.ts';
+import {
+  detailOf,
+  type HeightSummary,
+  marks,
+  type RoundSummary,
+} from '#protocols/tendermint/summary.ts';
+import { commonest, horizon, isBacked, reached } from '#runtime/room/witnesses.ts';
+import type { SeatView } from '#ui/cluster/model/seat.ts';
+import { shownValues, type ShownValue } from '#ui/cluster/model/values.ts';
+
+/** A value with the round of a lock, a proof or a decision. */
+export interface ValueAtRound {
+  readonly value: ShownValue;
+  readonly round: number;
+}
+
+export interface ValidatorColumn {
+  readonly seat: Pick<SeatView, 'id' | 'name' | 'witnessesNeeded'>;
+  readonly locked: ValueAtRound | null;
+  readonly valid: ValueAtRound | null;
+  readonly decided: ValueAtRound | null;
+}
+
+export type ShownVote = ShownValue | 'nil' | null;
+
+export interface RoundCell {
+  readonly prevote: ShownVote;
+  readonly precommit: ShownVote;
+  /** Why it voted so, in a few words; empty if there is nothing to add. */
+  readonly remark: string;
+  /** Its lock decided the prevote. */
+  readonly isStressed: boolean;
+}
+
+export interface RoundRow {
+  readonly round: number;
+  readonly proposer: string;
+  readonly proposal: { readonly value: ShownValue; readonly validRound: number | null } | null;
+  readonly cells: readonly RoundCell[];
+  /** The most precommits that one value has. */
+  readonly precommits: number;
+  readonly outcome: 'decided' | 'no decision' | 'open';
+}
+
+export interface RoundGrid {
+  readonly height: number;
+  readonly quorum: number;
+  readonly columns: readonly ValidatorColumn[];
+  readonly rows: readonly RoundRow[];
+  readonly values: readonly ShownValue[];
+  /** A lock that the newest proposal meets, and the proof that comes with it. */
+  readonly contest: {
+    readonly name: string;
+    readonly lock: ValueAtRound;
+    readonly proof: ValueAtRound | null;
+    readonly opens: boolean;
+  } | null;
+  readonly text: string;
+}
+
+type Seat = Pick<SeatView, 'id' | 'name' | 'summary' | 'witnessesNeeded'>;
+
+const refusals: Readonly<Record<NonNullable<RoundSummary['refusal']>, string>> = {
+  'no-proposal': 'got no proposal',
+  locked: 'refuses: locked',
+  'older-proof': 'refuses: newer lock',
+  unproven: 'refuses: false proof',
+  'wrong-digest': 'refuses: wrong digest',
+};
+
+const rowsMax = 4;
+const naming = { charactersMax: 6, empty: 'empty' };
+
+const isUsed = ({ rounds }: HeightSummary): boolean =>
+  rounds.some(
+    ({ proposal, prevotes, precommits }) => proposal || /[^.]/.test(prevotes + precommits),
+  );
+
+/** The newest height in which something has happened; before that, the first one. */
+export function roundGridOf(seats: readonly Seat[]): RoundGrid | null {
+  const summary = seats.find((seat) => seat.summary?.detail)?.summary;
+  const detail = summary && detailOf(summary);
+  if (!detail) return null;
+  const { voters } = summary.configuration;
+  const heightsOf = (seat?: Seat) => (seat?.summary && detailOf(seat.summary)?.heights) ?? [];
+  const height = heightOf(seats, heightsOf);
+  const seated = voters.map((id): Seat => {
+    const unknown = { id, name: '?', summary: null, witnessesNeeded: Infinity };
+    return seats.find((seat) => seat.id === id) ?? unknown;
+  });
+  const at = (seat: Seat) => heightsOf(seat).find(({ n }) => n === height);
+  const lastRound = horizon(seated, (seat) => at(seat)?.round, 1);
+  const own = seated.map((seat) => {
+    const one = at(seat);
+    return one && { ...one, rounds: one.rounds.filter(({ round }) => round <= lastRound) };
+  });
+  const values = valuesOf(own.filter((one) => one !== undefined));
+
+  const columns = seated.map((seat, place): ValidatorColumn => {
+    const held = (key: 'locked' | 'valid' | 'decided'): ValueAtRound | null => {
+      const lock = own[place]?.[key];
+      const value = valueAt(values, own[place], lock?.value);
+      return lock && value ? { value, round: lock.round } : null;
+    };
+    const hasDecided = (seat.summary?.commitIndex ?? 0) >= height;
+    return {
+      seat,
+      locked: held('locked'),
+      valid: held('valid'),
+      decided: hasDecided ? held('decided') : null,
+    };
+  });
+
+  const rows = rowsOf(height, columns, own, values);
+  const table = {
+    height,
+    quorum: byzantineQuorum(voters.length),
+    columns,
+    rows: rows.slice(-rowsMax),
+    values: [...values.values()],
+  };
+  const contest = contestOf(columns, rows.at(-1));
+  return { ...table, contest, text: textOf({ ...table, contest }) };
+}
+
+/** The newest height that enough seats have reached, and in which something has happened; else the newest of all. */
+function heightOf(
+  seats: readonly Seat[],
+  heightsOf: (seat: Seat) => readonly HeightSummary[],
+): number {
+  const all = seats.flatMap(heightsOf);
+  const last =
+    reached(seats, (seat) => heightsOf(seat).at(-1)?.n) ?? Math.min(...all.map(({ n }) => n));
+  const near = all.filter(({ n }) => n <= last);
+  const used = near.filter(isUsed);
+  return Math.max(0, ...(used.length > 0 ? used : near).map(({ n }) => n));
+}
+
+function valueAt(
+  values: ReadonlyMap<string, ShownValue>,
+  of: HeightSummary | undefined,
+  letter: string | undefined,
+): ShownValue | undefined {
+  return values.get(of?.values.find((value) => value.letter === letter)?.digest ?? '');
+}
+
+const areEnough = (
+  columns: readonly ValidatorColumn[],
+  says: (column: ValidatorColumn) => boolean,
+): boolean => isBacked(columns.filter(says).map(({ seat }) => seat));
+
+/** @param own for each column, what its replica reports of the height */
+function rowsOf(
+  height: number,
+  columns: readonly ValidatorColumn[],
+  own: readonly (HeightSummary | undefined)[],
+  values: ReadonlyMap<string, ShownValue>,
+): RoundRow[] {
+  const voters = columns.map(({ seat }) => seat.id);
+  const numbers = new Set(own.flatMap((one) => one?.rounds.map(({ round }) => round) ?? []));
+  const inOrder = [...numbers].sort((a, b) => a - b);
+  /** By place: the value of its last precommit in the rows so far. */
+  const locks: ShownVote[] = [];
+  return inOrder.map((round): RoundRow => {
+    const seen = own.map((one) => one?.rounds.find((other) => other.round === round));
+    /** What the replica at `place` says of itself, or else what enough others say of it. */
+    const known = <T>(place: number, read: (at: number) => T | null | undefined): T | null => {
+      const said = columns.map((_, at) => read(at));
+      const isSeen = (one: T): boolean => {
+        const alike = columns.filter((_, at) => JSON.stringify(said[at]) === JSON.stringify(one));
+        return isBacked(alike.map(({ seat }) => seat));
+      };
+      return said[place] ?? [...new Set(said)].find((one) => one && isSeen(one)) ?? null;
+    };
+    const voteOf = (place: number, kind: 'prevotes' | 'precommits'): ShownVote =>
+      known<ShownValue | 'nil'>(place, (at) => {
+        const mark = seen[at]?.[kind][place];
+        return mark === marks.nil ? 'nil' : valueAt(values, own[at], mark);
+      });
+    const proposer = voters.indexOf(proposerOf(height, round, { voters }));
+    const proposal = known(proposer, (at) => {
+      const value = valueAt(values, own[at], seen[at]?.proposal?.value);
+      return value && { value, validRound: seen[at]?.proposal?.validRound ?? null };
+    });
+    const cells = columns.map((_, place) => {
+      const votes = { prevote: voteOf(place, 'prevotes'), precommit: voteOf(place, 'precommits') };
+      const cell = cellOf(votes, locks[place] ?? null, seen[place]);
+      if (votes.precommit && votes.precommit !== 'nil') locks[place] = votes.precommit;
+      return cell;
+    });
+    const counts = [...values.values()].map(
+      (value) => cells.filter(({ precommit }) => precommit === value).length,
+    );
+    const isDecided = areEnough(columns, ({ decided }) => decided?.round === round);
+    const isOpen =
+      round === inOrder.at(-1) && !areEnough(columns, ({ decided }) => decided !== null);
+    const outcome = isDecided ? 'decided' : isOpen ? 'open' : 'no decision';
+    return {
+      round,
+      proposer: columns[proposer]?.seat.name ?? '',
+      proposal,
+      cells,
+      precommits: Math.max(0, ...counts),
+      outcome,
+    };
+  });
+}
+
+/** By digest, in the order in which they were proposed. */
+function valuesOf(heights: readonly HeightSummary[]): Map<string, ShownValue> {
+  const proposed = heights
+    .flatMap(({ rounds, values }) =>
+      rounds.flatMap(({ round, proposal }) =>
+        values
+          .filter(({ letter }) => letter === proposal?.value)
+          .map((value) => ({ ...value, round })),
+      ),
+    )
+    .sort((a, b) => a.round - b.round);
+  const named = heights.flatMap(({ values }) => [
+    ...new Map(values.map((one) => [one.digest, one])).values(),
+  ]);
+  const digests = new Set([...proposed, ...named].map(({ digest }) => digest));
+  const batches = new Map(
+    [...digests].map((digest) => {
+      const said = named.flatMap((one) => (one.digest === digest ? (one.batch ?? []) : []));
+      const text = commonest(said.map(batchText));
+      return [digest, said.find((batch) => batchText(batch) === text) ?? null];
+    }),
+  );
+  const values = shownValues([...batches.values()], naming);
+  return new Map([...batches.keys()].map((digest, i) => [digest, values[i] as ShownValue]));
+}
+
+function cellOf(
+  votes: Pick<RoundCell, 'prevote' | 'precommit'>,
+  lock: ShownVote,
+  own: RoundSummary | undefined,
+): RoundCell {
+  const { prevote, precommit } = votes;
+  if (lock && prevote && prevote !== 'nil' && prevote !== lock) {
+    const isProven = (own?.proposal?.validRound ?? null) !== null;
+    return {
+      ...votes,
+      remark: isProven ? 'proof opens lock' : 'against its lock',
+      isStressed: true,
+    };
+  }
+  const refusal = prevote === 'nil' ? own?.refusal : null;
+  if (refusal === 'locked' || refusal === 'older-proof')
+    return { ...votes, remark: refusals[refusal], isStressed: true };
+  const locks = precommit !== null && precommit !== 'nil';
+  return {
+    ...votes,
+    remark: locks ? 'locks' : refusal ? refusals[refusal] : '',
+    isStressed: false,
+  };
+}
+
+function contestOf(
+  columns: readonly ValidatorColumn[],
+  row: RoundRow | undefined,
+): RoundGrid['contest'] {
+  if (!row?.proposal || row.outcome !== 'open') return null;
+  const { value, validRound } = row.proposal;
+  const column = columns.find(
+    ({ locked }) => locked && locked.value !== value && locked.round < row.round,
+  );
+  if (!column?.locked) return null;
+  const proof = validRound === null ? null : { value, round: validRound };
+  return {
+    name: column.seat.name,
+    lock: column.locked,
+    proof,
+    opens: proof !== null && proof.round >= column.locked.round,
+  };
+}
+
+function textOf({ columns, rows, quorum, contest }: Omit<RoundGrid, 'text'>): string {
+  const namesOf = (is: (column: ValidatorColumn) => unknown) =>
+    list(columns.filter(is).map(({ seat }) => seat.name));
+  const claimed = [...new Set(columns.flatMap((column) => column.decided?.value ?? []))];
+  const decided = claimed.filter((value) =>
+    areEnough(columns, (column) => column.decided?.value === value),
+  );
+  const by = (value: ShownValue) =>
+    `${namesOf((column) => column.decided?.value === value)} decided ${value.name}`;
+  if (decided.length > 1)
+    return `A fork: ${decided.map(by).join(', but ')}. More than f replicas have lied.`;
+  const others = claimed.filter((value) => value !== decided[0]);
+  const hearsay = others.map((value) => `By their own word, ${by(value)}.`);
+  if (decided[0])
+    return [`${by(decided[0])}: a quorum precommitted it in one round.`, ...hearsay].join(' ');
+  if (hearsay.length > 0) return hearsay.join(' ');
+  const row = rows.at(-1);
+  if (!row) return '';
+  if (contest) {
+    const { name, lock, proof, opens } = contest;
+    const locked = `${name} is locked on ${lock.value.name} since round ${lock.round}.`;
+    if (!proof) return `${locked} ${row.proposer} shows no proof, so ${name} must prevote nil.`;
+    return `${locked} The proof for ${proof.value.name} is from round ${proof.round}, so it ${opens ? 'opens' : 'is too old for'} this lock.`;
+  }
+  if (row.precommits > 0)
+    return `${namesOf((column) => column.locked?.round === row.round) || 'A replica'} saw ${quorum} prevotes for one value, and locked. A decision takes ${quorum} precommits.`;
+  if (row.cells.some(({ precommit }) => precommit))
+    return `After ${quorum} precommits and a short wait, round ${row.round + 1} begins.`;
+  if (row.proposal)
+    return `A replica that sees ${quorum} prevotes for ${row.proposal.value.name} locks on it.`;
+  return `It is the turn of ${row.proposer}. If a command waits and no proposal comes, the others prevote nil.`;
+}

@@ -1,0 +1,30 @@
+/** The votes and locks of one height for a wall. */
+import { valueCell, wordCell, type WallTableOf } from '#ui/cluster/protocols/wall-table.ts';
+import { roundGridOf, type ShownVote, type ValidatorColumn } from './rounds.ts';
+
+const voteCell = (vote: ShownVote | undefined) =>
+  vote === 'nil' ? wordCell('nothing', 'open') : vote ? valueCell(vote, 'open') : null;
+
+export const wallTable: WallTableOf = ({ seats, knows }) => {
+  const grid = roundGridOf(seats);
+  const row = grid?.rows.at(-1);
+  if (!grid || !row) return null;
+  const places = seats.map(({ id }) => grid.columns.findIndex(({ seat }) => seat.id === id));
+  const held = (key: keyof Omit<ValidatorColumn, 'seat'>, state: 'open' | 'done') =>
+    places.map((place) => {
+      const value = grid.columns[place]?.[key]?.value;
+      return value ? valueCell(value, state) : null;
+    });
+  const value = row.proposal && valueCell(row.proposal.value, 'open').text;
+  const turn = value ? `${row.proposer} proposes ${value}` : `It is the turn of ${row.proposer}`;
+  return {
+    title: knows('round') ? `Round ${row.round}: ${turn}` : turn,
+    facts: [
+      { head: 'Prevote', cells: places.map((place) => voteCell(row.cells[place]?.prevote)) },
+      { head: 'Precommit', cells: places.map((place) => voteCell(row.cells[place]?.precommit)) },
+      { head: 'Locked on', cells: held('locked', 'open') },
+      { head: 'Decided', cells: held('decided', 'done') },
+    ],
+    note: grid.text.replaceAll('prevote nil', 'prevote for nothing'),
+  };
+};

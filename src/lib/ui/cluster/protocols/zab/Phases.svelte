@@ -1,0 +1,77 @@
+<script lang="ts">
+  import { phases, type ZabDetail } from '#protocols/zab/summary.ts';
+  import { eraColour } from '#ui/base/kit/colours.ts';
+  import type { CloseUpProps } from '#ui/cluster/protocols/protocol-screen.ts';
+
+  /** Each replica on its way through the four phases, with the two numbers that they change. */
+  const { seats }: CloseUpProps = $props();
+</script>
+
+{#snippet epoch(number: number)}
+  <span class="epoch number" style:background={eraColour(number, 1)}>{number}</span>
+{/snippet}
+
+<table class="small" aria-label="Phases">
+  <thead>
+    <tr class="soft">
+      <th scope="col">Replica</th>
+      <th scope="col">Phase</th>
+      <th scope="col">Promised</th>
+      <th scope="col">Label of log</th>
+    </tr>
+  </thead>
+  <tbody>
+    {#each seats as { id, name, summary, condition } (id)}
+      {#if summary?.detail}
+        {@const { phase, label } = summary.detail as ZabDetail}
+        {@const reached = condition === 'running' ? phases.indexOf(phase) : -1}
+        <tr>
+          <th scope="row">{name}</th>
+          <td class="phase">
+            {#each phases as one, i (one)}<span class="step" class:reached={i <= reached}
+              ></span>{/each}
+            {reached < 0 ? condition : phase}
+          </td>
+          <td>{@render epoch(summary.term)}</td>
+          <td>{@render epoch(label)}</td>
+        </tr>
+      {/if}
+    {/each}
+  </tbody>
+</table>
+
+<style>
+  th,
+  td {
+    padding: 1px var(--s1);
+  }
+
+  thead th {
+    font-weight: var(--regular);
+  }
+
+  .phase {
+    width: 50%;
+    white-space: nowrap;
+  }
+
+  .step {
+    display: inline-block;
+    width: 0.9em;
+    height: 0.7em;
+    margin-right: 2px;
+    border: 1px solid var(--line-strong);
+  }
+
+  .reached {
+    background: var(--ink);
+    border-color: var(--ink);
+  }
+
+  .epoch {
+    padding: 0 var(--s2);
+    color: var(--on-term);
+    border-radius: var(--radius);
+    font-weight: var(--bold);
+  }
+</style>

@@ -1,0 +1,34 @@
+/** For a wall: the way of each replica to a new leader. */
+import type { ZabDetail } from '#protocols/zab/summary.ts';
+import { eraColour } from '#ui/base/kit/colours.ts';
+import { isAlive } from '#ui/cluster/model/seat.ts';
+import { wordCell, type WallCell, type WallTableOf } from '#ui/cluster/protocols/wall-table.ts';
+
+const doings: Readonly<Record<ZabDetail['phase'], string>> = {
+  election: 'elects',
+  discovery: 'compares logs',
+  synchronisation: 'copies the log',
+  broadcast: 'is ready',
+};
+
+const epochCell = (epoch: number | undefined): WallCell | null =>
+  epoch === undefined
+    ? null
+    : { text: `epoch ${epoch}`, state: 'done', colour: eraColour(epoch, 1) };
+
+export const wallTable: WallTableOf = ({ seats, knows, isAsked }) => {
+  const details = seats.map((seat) =>
+    isAlive(seat) ? (seat.summary?.detail as ZabDetail | undefined) : undefined,
+  );
+  if (!isAsked && details.every((one) => !one || one.phase === 'broadcast')) return null;
+  const epochs = [
+    { head: 'Promised', cells: seats.map(({ summary }) => epochCell(summary?.term)) },
+    { head: 'Label of its log', cells: details.map((one) => epochCell(one?.label)) },
+  ];
+  const now = details.map((one) => (one ? wordCell(doings[one.phase]) : null));
+  return {
+    title: 'The way to a new leader',
+    facts: [{ head: 'Now', cells: now }, ...(knows('epoch') ? epochs : [])],
+    note: 'They elect a leader, compare their logs, and copy the best one. Only then are they ready.',
+  };
+};

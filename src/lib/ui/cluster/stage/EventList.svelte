@@ -1,0 +1,178 @@
+<script lang="ts">
+  import { isBookFull, type EventLine } from '#ui/cluster/model/story/event-book.ts';
+  import { folded } from '#ui/cluster/model/story/folded.ts';
+  import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import { getLookBack } from '#ui/cluster/time/context.ts';
+  import EventRow from './EventRow.svelte';
+
+  /**
+   * The events in plain words, newest at the bottom, each a link to its moment. It does not scroll while somebody reads
+   * older ones. In the past, it ends soon after the moment shown. A filter shows each single step.
+   */
+  interface Props {
+    readonly events: readonly EventLine[];
+    /** Hides the filter, as on a projector. */
+    readonly bare?: boolean;
+  }
+  const { events, bare = false }: Props = $props();
+
+  type Tone = EventLine['tone'];
+  const room = roomProtocol();
+  const ofProtocol: readonly { tone: Tone; label: string }[] = $derived(
+    room.screen.isUnordered
+      ? [{ tone: 'commit', label: 'Writes' }]
+      : [
+          { tone: 'election', label: room.screen.terms.changes },
+          { tone: 'commit', label: room.screen.instances ? 'Decisions' : 'Commits' },
+        ],
+  );
+  const tones: readonly { tone: Tone | 'all'; label: string }[] = $derived([
+    { tone: 'all', label: 'All' },
+    ...ofProtocol,
+    { tone: 'fault', label: 'Faults' },
+    { tone: 'room', label: 'Room' },
+    { tone: 'warning', label: 'Warnings' },
+  ]);
+  const lookBack = getLookBack();
+  const position = $derived(lookBack().picture ? lookBack().position : Infinity);
+  /** How many later events are shown in the past. */
+  const laterMax = 1;
+  /** The past has fewer, because each jump draws all of them again. */
+  const linesMax = $derived(position < Infinity ? 20 : 120);
+
+  let only = $state<Tone | 'all'>('all');
+  let away = $state(false);
+  let box: HTMLElement | undefined = $state();
+  const kept = $derived(only === 'all' ? events : events.filter((line) => line.tone === only));
+  const happened = $derived(kept.filter(({ moment }) => moment <= position));
+  const before = $derived((only === 'all' ? folded(happened) : happened).slice(-linesMax));
+  const after = $derived(kept.filter(({ moment }) => moment > position).slice(0, laterMax));
+
+  // The box is laid out from its end, so the browser itself keeps the newest line in sight. Measuring it here
+  // would cost one layout for each line.
+  function toEnd() {
+    if (box) box.scrollTop = 0;
+  }
+
+  // The moment shown stays in sight.
+  $effect(() => {
+    if (position < Infinity) toEnd();
+  });
+
+  function onscroll() {
+    if (box) away = box.scrollTop < -40;
+  }
+</script>
+
+<div class="events">
+  {#if !bare}
+    <div class="filter" role="group" aria-label="Show">
+      {#each tones as { tone, label } (tone)}
+        <button
+          class="quiet small"
+          type="button"
+          aria-pressed={only === tone}
+          onclick={() => (only = tone)}
+        >
+          {label}
+        </button>
+      {/each}
+    </div>
+  {/if}
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex (a region that scrolls must be reachable by keyboard) -->
+  <div
+    class="box"
+    role="log"
+    aria-live="polite"
+    aria-label="Events"
+    tabindex="0"
+    bind:this={box}
+    {onscroll}
+  >
+    <div>
+      {#each before as line (line.id)}
+        <EventRow {line} {position} />
+      {:else}
+        <p class="soft">
+          <span></span>{isBookFull(events)
+            ? 'The list no longer reaches back so far.'
+            : 'No events yet.'}
+        </p>
+      {/each}
+      {#if position < Infinity}<p class="here small">You are here</p>{/if}
+      {#each after as line (line.id)}<EventRow {line} {position} />{/each}
+    </div>
+  </div>
+  {#if away}<button class="newest small" type="button" onclick={toEnd}>Newest</button>{/if}
+</div>
+
+<style>
+  .events {
+    position: relative;
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    gap: var(--s2);
+    min-height: 0;
+  }
+
+  .filter {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 2px;
+  }
+
+  .filter button {
+    min-height: 32px;
+    padding: 0 6px;
+    color: var(--ink-soft);
+  }
+
+  .filter button[aria-pressed='true'] {
+    color: var(--surface);
+    background: var(--ink);
+  }
+
+  .box {
+    display: flex;
+    flex: 1;
+    flex-direction: column-reverse;
+    min-height: 32px;
+    overflow: auto;
+  }
+
+  p {
+    display: grid;
+    grid-template-columns: 4.6em minmax(0, 1fr);
+    gap: var(--s2);
+    padding: 2px 0;
+    font-size: 0.9em;
+    line-height: 1.45;
+  }
+
+  .here {
+    grid-template-columns: auto 1fr;
+    align-items: center;
+    font-weight: var(--bold);
+  }
+
+  .here::after {
+    border-top: 2px solid var(--ink);
+    content: '';
+  }
+
+  .newest {
+    position: absolute;
+    right: var(--s3);
+    bottom: var(--s2);
+    min-height: 36px;
+    box-shadow: var(--lift);
+  }
+
+  @media (pointer: coarse) {
+    .filter button,
+    .newest {
+      min-height: var(--touch);
+    }
+  }
+</style>

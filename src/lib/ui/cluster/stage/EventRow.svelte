@@ -1,0 +1,94 @@
+<script lang="ts">
+  import { type EventLine, toneWord } from '#ui/cluster/model/story/event-book.ts';
+  import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import { getLookBack } from '#ui/cluster/time/context.ts';
+  import { clock } from '#ui/base/kit/words/durations.ts';
+  import Explained from '#ui/base/kit/glossary/Explained.svelte';
+  import Why from '#ui/base/kit/glossary/Why.svelte';
+
+  /** One event, a link to its moment. */
+  interface Props {
+    readonly line: EventLine;
+    /** The moment that the screen shows. Later events are pale. */
+    readonly position: number;
+  }
+  const { line, position }: Props = $props();
+  const room = roomProtocol();
+  const lookBack = getLookBack();
+  const word = $derived(toneWord(line.tone, room.screen.terms));
+</script>
+
+<!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions (the arrow keys reach all moments) -->
+<p
+  class={line.tone}
+  class:later={line.moment > position}
+  onmousedown={(event) => event.preventDefault()}
+  onclick={({ defaultPrevented }) => defaultPrevented || lookBack().show(line.moment)}
+>
+  <button type="button" tabindex="-1"><time class="number small">{clock(line.at)}</time></button>
+  <span>
+    {#if word !== ''}<i class="small">{word}</i>{/if}
+    <Explained text={line.text} />
+    {#if line.why}<Why about={line.text} why={line.why} />{/if}
+  </span>
+</p>
+
+<style>
+  p {
+    display: grid;
+    grid-template-columns: 4.6em minmax(0, 1fr);
+    gap: var(--s2);
+    padding: 2px 0;
+    font-size: 0.9em;
+    line-height: 1.45;
+    align-items: start;
+    border-radius: 3px;
+    cursor: pointer;
+  }
+
+  button {
+    justify-content: start;
+    padding: 0;
+    min-height: 0;
+    font-weight: inherit;
+    background: none;
+    border: 0;
+  }
+
+  p:hover {
+    background: var(--sunken);
+  }
+
+  .later {
+    color: var(--ink-faint);
+  }
+
+  time {
+    color: var(--ink-faint);
+    line-height: 1.6;
+  }
+
+  i {
+    padding: 0 5px;
+    font-style: normal;
+    font-weight: var(--semibold);
+    border-radius: 3px;
+    background: var(--sunken);
+  }
+
+  .commit i {
+    color: var(--ok);
+    background: var(--ok-wash);
+  }
+
+  .election i,
+  .warning i {
+    color: var(--unknown);
+    background: var(--unknown-wash);
+  }
+
+  .fault i {
+    color: var(--fail);
+    background: var(--fail-wash);
+  }
+</style>

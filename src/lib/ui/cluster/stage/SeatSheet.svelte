@@ -1,0 +1,134 @@
+<script lang="ts">
+  import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+  import type { SeatView } from '#ui/cluster/model/seat.ts';
+  import { eraColour } from '#ui/base/kit/colours.ts';
+  import { factsOf } from '#ui/cluster/protocols/facts.ts';
+  import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Explained from '#ui/base/kit/glossary/Explained.svelte';
+  import { faultWords, linkTones, linkWords } from '#ui/cluster/model/link-words.ts';
+  import { conditionWords, deviceWords } from '#ui/cluster/model/seat-words.ts';
+  import { paceWords, slowSentence } from '#ui/cluster/model/slowness.ts';
+  import { duration } from '#ui/base/kit/words/durations.ts';
+
+  /** Everything that this screen knows about one seat. */
+  interface Props {
+    readonly seat: SeatView;
+    readonly seats: readonly SeatView[];
+    readonly quorum: number;
+    readonly onClose: () => void;
+  }
+  const { seat, seats, quorum, onClose }: Props = $props();
+
+  const room = roomProtocol();
+  const words = $derived(room.screen.terms);
+  const names = $derived(new Map(seats.map((other) => [other.id, other.name])));
+  const nameOf = (id: ReplicaId) => names.get(id) ?? id.slice(0, 8);
+  const summary = $derived(seat.summary);
+  const facts = $derived(summary ? factsOf(summary, room.screen, { quorum, nameOf }) : []);
+  const match = $derived(
+    seats.flatMap((other) => {
+      const index = summary?.match[other.id];
+      return index === undefined ? [] : [{ id: other.id, name: other.name, index }];
+    }),
+  );
+  const faults = $derived(
+    seat.faults
+      .map((fault) => ({ ...fault, words: faultWords(fault) }))
+      .filter((fault) => fault.words !== ''),
+  );
+  const heard = $derived.by(() => {
+    if (seat.mine) return 'This is your own replica.';
+    if (seat.slow) return slowSentence(seat.slow);
+    if (seat.heardAgoMs === null) return 'Nothing has been heard from it yet.';
+    const since = `Last heard ${duration(seat.heardAgoMs)} ago.`;
+    return seat.stale ? `${since} This is its last known state.` : since;
+  });
+</script>
+
+<Sheet title="{seat.name}{seat.mine ? ' (you)' : ''}" {onClose}>
+  <p class:tone-unknown={seat.stale || seat.slow !== null}>{heard}</p>
+  {#if seat.bot !== ''}<p>Nobody took this seat. It is held by {seat.bot}.</p>{/if}
+  {#if summary?.assumptionBroken}<p class="tone-fail">
+      <strong>Stopped voting.</strong>
+      Its replica says: “{summary.assumptionBroken}”
+    </p>{/if}
+
+  <dl class="facts number">
+    <dt>Machine</dt>
+    <dd>{[conditionWords[seat.condition], ...deviceWords(seat)].join(', ')}</dd>
+    {#if seat.pace !== null}
+      <dt>Tab</dt>
+      <dd>{paceWords(seat.pace)}</dd>
+    {/if}
+    {#if seat.link !== null}
+      <dt>Link from here</dt>
+      <dd class="tone-{linkTones[seat.link.state]}">{linkWords(seat.link)}</dd>
+    {/if}
+    {#if summary}
+      {#each facts as { label, value, era } (label)}
+        <dt><Explained text={label} /></dt>
+        <dd>
+          {#if era === undefined}<Explained text={value} />{:else}
+            <span class="term" style:background={eraColour(era, words.firstEra)}>{value}</span>
+          {/if}
+        </dd>
+      {/each}
+    {/if}
+  </dl>
+
+  {#if match.length > 0}
+    <section>
+      <h3>What the others hold, as far as it knows</h3>
+      <ul class="match number">
+        {#each match as other (other.id)}<li>
+            <span>{other.name}</span> to {words.entry}
+            {other.index}
+          </li>{/each}
+      </ul>
+    </section>
+  {/if}
+
+  <section>
+    <h3>Faults on its own links</h3>
+    {#if faults.length === 0}
+      <p class="soft">None declared.</p>
+    {:else}
+      <ul class="match">
+        {#each faults as fault (fault.peer)}
+          <li><span>To {nameOf(fault.peer)}</span> <span class="tone-fail">{fault.words}</span></li>
+        {/each}
+      </ul>
+    {/if}
+  </section>
+  <p class="small soft">Replica <code translate="no">{seat.id}</code></p>
+</Sheet>
+
+<style>
+  dd {
+    font-weight: var(--semibold);
+  }
+
+  .term {
+    padding: 0 8px;
+    color: var(--on-term);
+    border-radius: 4px;
+  }
+
+  h3 {
+    margin-bottom: var(--s1);
+    font-size: var(--t-m);
+  }
+
+  .match {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(190px, 1fr));
+    gap: 2px var(--s4);
+  }
+
+  .match li {
+    display: flex;
+    justify-content: space-between;
+    gap: var(--s2);
+  }
+</style>

@@ -1,0 +1,159 @@
+<script lang="ts">
+  import type { Attachment } from 'svelte/attachments';
+  import type { StoreView } from '#ui/cluster/model/store.ts';
+  import { colourOf } from '#ui/cluster/model/values.ts';
+  import { getLookBack } from '#ui/cluster/time/context.ts';
+  import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
+
+  /** The replicated state as one replica holds it. New values flash in their colour. */
+  interface Props {
+    readonly store: StoreView;
+    /** In the past: the state of today, for comparison. */
+    readonly now?: StoreView | undefined;
+  }
+  const { store, now }: Props = $props();
+
+  const lookBack = getLookBack();
+  const valueNow = (key: string) => now?.entries.find((entry) => entry.key === key)?.value ?? '–';
+  const since = $derived(
+    (now?.entries ?? []).filter(({ key }) => store.entries.every((entry) => entry.key !== key)),
+  );
+
+  /** All hidden keys look the same, and a liar may report a key twice. */
+  const rows = $derived.by(() => {
+    const counts: Record<string, number> = Object.create(null);
+    return store.entries.map(({ key, value }) => {
+      counts[key] = (counts[key] ?? 0) + 1;
+      return { key, value, row: `${counts[key]} ${key}` };
+    });
+  });
+
+  // The first values are no change, so they do not flash.
+  let settled = false;
+  const settle: Attachment = () => {
+    const frame = requestAnimationFrame(() => (settled = true));
+    return () => cancelAnimationFrame(frame);
+  };
+  // Under load everything changes all the time, and constant flashing says nothing.
+  const flashEveryMs = 60;
+  let flashedAt = 0;
+  const flash: Attachment<HTMLElement> = (cell) => {
+    const time = performance.now();
+    if (settled && now === undefined && time - flashedAt > flashEveryMs)
+      cell.classList.add('changed');
+    flashedAt = time;
+  };
+</script>
+
+<ScrollRegion role="group" label="Stored data" {@attach settle}>
+  {#if store.total + since.length === 0}
+    <p class="soft small">
+      Nothing is stored yet.
+      {#if !lookBack().picture}Write something: <code translate="no">put colour = teal</code>{/if}
+    </p>
+  {:else}
+    <table class:pairs={!now}>
+      <caption class="unseen">
+        Keys and values as {store.holder} holds them, the newest first
+      </caption>
+      <thead class:unseen={!now}>
+        <tr>
+          <th scope="col">Key</th>
+          <th scope="col">{now ? 'Then' : 'Value'}</th>
+          {#if now}<th scope="col">Now</th>{/if}
+        </tr>
+      </thead>
+      <tbody translate="no">
+        {#each rows as entry (entry.row)}
+          <tr>
+            <th scope="row">{entry.key}</th>
+            {#key entry.value}<td style:--value={colourOf(entry.value)} {@attach flash}>
+                {entry.value}
+              </td>{/key}
+            {#if now}<td class="now">{valueNow(entry.key)}</td>{/if}
+          </tr>
+        {/each}
+        {#each since as { key, value }, i (i)}
+          <tr><th scope="row">{key}</th><td>–</td><td class="now">{value}</td></tr>
+        {/each}
+      </tbody>
+    </table>
+  {/if}
+</ScrollRegion>
+
+<style>
+  table {
+    font-family: var(--mono);
+    font-size: var(--t-s);
+    table-layout: fixed;
+  }
+
+  th,
+  td {
+    padding: 5px var(--s2);
+    vertical-align: top;
+    border-top: 1px solid var(--line);
+  }
+
+  tr:first-child > * {
+    border-top: 0;
+  }
+
+  th {
+    width: 38%;
+    font-weight: var(--regular);
+    color: var(--ink-soft);
+  }
+
+  td {
+    font-weight: var(--semibold);
+    border-radius: 3px;
+  }
+
+  thead th {
+    padding-block: 0;
+    font-family: var(--sans);
+  }
+
+  .now {
+    color: var(--ink-faint);
+    font-weight: var(--regular);
+  }
+
+  /* Below the logs, the state has few lines. Its pairs follow each other like words. */
+  @media (min-width: 1161px) {
+    .pairs tbody {
+      display: flex;
+      flex-wrap: wrap;
+      gap: 2px var(--s3);
+    }
+
+    .pairs tbody tr {
+      display: flex;
+      min-width: 0;
+    }
+
+    .pairs tbody :is(th, td) {
+      width: auto;
+      padding: 0 3px;
+      overflow-wrap: anywhere;
+      border: 0;
+    }
+
+    .pairs tbody th {
+      flex: none;
+      max-width: 12em;
+    }
+  }
+
+  td:global(.changed) {
+    animation: changed 1.6s ease-out;
+  }
+
+  @keyframes changed {
+    from {
+      background: var(--value);
+      color: var(--on-term);
+    }
+  }
+</style>

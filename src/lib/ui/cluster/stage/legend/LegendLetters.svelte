@@ -1,0 +1,46 @@
+<script lang="ts">
+  import { eraColour } from '#ui/base/kit/colours.ts';
+  import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+
+  /** Explains the letters on messages, if the protocol uses any. */
+  const room = roomProtocol();
+  const words = $derived(room.screen.terms);
+</script>
+
+{#if words.letters.length > 0}
+  <section>
+    <h3>Messages</h3>
+    <dl>
+      {#each words.letters as { letters, name, means } (letters)}
+        <dt><b style:background={eraColour(3, words.firstEra)}>{letters}</b></dt>
+        <dd><strong>{name}</strong>: {means}</dd>
+      {/each}
+    </dl>
+  </section>
+{/if}
+
+<style>
+  h3 {
+    margin-bottom: var(--s2);
+    font-size: var(--t-m);
+  }
+
+  dl {
+    display: grid;
+    grid-template-columns: 40px minmax(0, 1fr);
+    gap: var(--s1) var(--s3);
+    font-size: var(--t-s);
+  }
+
+  b {
+    display: inline-block;
+    min-width: 30px;
+    padding: 0 6px;
+    color: var(--on-term);
+    font-size: var(--t-xs);
+    line-height: 1.5;
+    text-align: center;
+    border: 1.2px solid var(--ink);
+    border-radius: 9px;
+  }
+</style>

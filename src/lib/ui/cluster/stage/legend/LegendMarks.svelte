@@ -1,0 +1,189 @@
+<script lang="ts">
+  import { eraColour, eraColours } from '#ui/base/kit/colours.ts';
+  import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+
+  /** Explains links, entries, terms, and messages without letters. */
+  const room = roomProtocol();
+  const { terms, instances, isUnordered } = $derived(room.screen);
+</script>
+
+{#snippet entry(decision: string | null | undefined, border: 'solid' | 'dashed')}
+  <span class="entry {border}" class:filled={!instances} style:--era={eraColour(3, terms.firstEra)}>
+    <b>{terms.eraMark(3)}</b>{decision}
+  </span>
+{/snippet}
+
+<ul>
+  {#each terms.dots as dot (dot.means)}
+    <li>
+      <svg viewBox="-12 -12 24 24" class="dot {dot.shape}" aria-hidden="true">
+        {#if dot.heavy}<rect
+            x="-8"
+            y="-6.4"
+            width="16"
+            height="12.8"
+            rx="2.5"
+            fill={eraColour(3, terms.firstEra)}
+          />
+        {:else}<circle
+            r={dot.shape === 'request' ? 5 : 7}
+            fill={eraColour(3, terms.firstEra)}
+          />{/if}
+        {#if dot.shape === 'granted'}<path d="M-3.5 0H3.5M0-3.5V3.5" />{/if}
+        {#if dot.shape === 'refused'}<path d="M-3.5 0H3.5" />{/if}
+      </svg>
+      {dot.means}
+    </li>
+  {/each}
+  <li>
+    <svg viewBox="0 0 48 24" aria-hidden="true">
+      <path class="cut" d="M2 12H18M30 12H46" /><path class="bar" d="M19 4V20M29 4V20" />
+    </svg>
+    Link cut both ways
+  </li>
+  <li>
+    <svg viewBox="0 0 48 24" aria-hidden="true">
+      <path class="cut" d="M2 12H14M34 12H46" /><path
+        class="bar"
+        d="M15 12H25M21 7l5 5-5 5M31 4V20"
+      />
+    </svg>
+    Link cut in this direction only
+  </li>
+  <li>
+    <svg viewBox="0 0 48 24" aria-hidden="true"><path class="disturbed" d="M3 12H46" /></svg>
+    Link with delay or loss
+  </li>
+  {#if !isUnordered}<li>
+      {@render entry(instances?.values[1], 'solid')}
+      <span><span class="word">{terms.done}</span>, as this replica reports</span>
+    </li>
+    <li>
+      {@render entry(instances && 'open', 'dashed')}
+      {instances ? 'Begun' : `In the ${terms.log}`}, not yet {terms.done}
+    </li>
+    <li>
+      <span class="terms">
+        {#each { length: eraColours } as _, i (i)}<i
+            style:background={eraColour(terms.firstEra + i, terms.firstEra)}
+          >
+            {terms.firstEra + i}
+          </i>{/each}
+      </span>
+      <span><span class="word">{terms.eras}</span>; the colours repeat after six</span>
+    </li>{/if}
+</ul>
+
+<style>
+  ul {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(230px, 1fr));
+    gap: var(--s1) var(--s4);
+  }
+
+  li {
+    display: flex;
+    align-items: center;
+    gap: var(--s3);
+    min-height: 36px;
+    font-size: var(--t-s);
+    line-height: 1.3;
+  }
+
+  svg {
+    flex: none;
+    width: 48px;
+    height: 24px;
+  }
+
+  circle,
+  rect {
+    stroke: var(--ink);
+    stroke-width: 1.2;
+  }
+
+  .dot path {
+    fill: none;
+    stroke: var(--ink);
+    stroke-width: 1.8;
+  }
+
+  .granted circle,
+  .refused circle {
+    fill: var(--surface);
+  }
+
+  .refused circle,
+  .refused path {
+    stroke: var(--fail);
+  }
+
+  .cut,
+  .bar {
+    fill: none;
+    stroke: var(--fail);
+    stroke-width: 2.2;
+    stroke-linecap: round;
+  }
+
+  .cut {
+    stroke-dasharray: 5 5;
+  }
+
+  .disturbed {
+    stroke: var(--unknown);
+    stroke-width: 2.5;
+    stroke-linecap: round;
+    stroke-dasharray: 0.1 7;
+  }
+
+  .entry {
+    display: flex;
+    flex: none;
+    gap: var(--s1);
+    min-width: 48px;
+    padding-right: var(--s1);
+    overflow: hidden;
+    font-size: var(--t-xs);
+    line-height: 1.7;
+    color: var(--ink-soft);
+    border: 1.5px dashed var(--line-strong);
+    border-radius: 4px;
+  }
+
+  .entry.solid {
+    color: var(--ink);
+    border: 1.5px solid var(--ink-soft);
+  }
+
+  .entry b {
+    padding: 0 2px;
+    color: var(--on-term);
+  }
+
+  .entry b,
+  .solid.filled {
+    background: var(--era);
+  }
+
+  .word {
+    display: inline-block;
+  }
+
+  .word::first-letter {
+    text-transform: uppercase;
+  }
+
+  .terms {
+    display: flex;
+    flex: none;
+  }
+
+  .terms i {
+    width: 1.5em;
+    font-style: normal;
+    font-weight: var(--bold);
+    text-align: center;
+    color: var(--on-term);
+  }
+</style>

@@ -1,0 +1,120 @@
+<script lang="ts">
+  import type { ComponentProps } from 'svelte';
+  import { eraColour } from '#ui/base/kit/colours.ts';
+  import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
+  import { instanceRows } from '#ui/cluster/model/instances.ts';
+  import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import LogTable from './LogTable.svelte';
+
+  /** What each replica has decided: its log, or in a protocol without one its instances or its keys. */
+  const props: ComponentProps<typeof LogTable> = $props();
+  const { seats, rowsMax = 8, label } = $derived(props);
+  const room = roomProtocol();
+  const { terms, instances, copies } = $derived(room.screen);
+</script>
+
+{#if copies}
+  {#await copies() then { default: Copies }}
+    <Copies {seats} {rowsMax} {label} />
+  {:catch}
+    <p class="small soft">This protocol’s picture could not be loaded.</p>
+  {/await}
+{:else if instances}
+  <ScrollRegion label={label ?? terms.logs} framed>
+    <table class="small" style:--columns={seats.length}>
+      <thead>
+        <tr>
+          <th scope="col"><span class="unseen">{terms.entry}</span>#</th>
+          {#each seats as { id, name, liar, stale } (id)}
+            <th scope="col" class:soft={stale}>
+              {name}{#if liar}<span class="tone-fail">, lies</span>{/if}
+            </th>
+          {/each}
+        </tr>
+      </thead>
+      <tbody>
+        {#each instanceRows(seats, rowsMax) as { instance, cells, isSplit } (instance)}
+          <tr>
+            <th class="number" scope="row">
+              {instance}{#if isSplit}<span class="note tone-fail">differ</span>{/if}
+            </th>
+            {#each cells as cell, i (i)}
+              <td>
+                {#if cell}
+                  {@const { input, decision, phase } = cell}
+                  <span class="cell" class:decided={decision !== null}>
+                    <b class="number" style:background={eraColour(phase, terms.firstEra)}>
+                      <span class="unseen">{terms.era}</span>
+                      {terms.eraMark(phase)}
+                    </b>
+                    <span class="word">
+                      {decision === null ? 'open' : instances.values[decision]}
+                    </span>
+                  </span>
+                  {#if input !== null}
+                    <span class="note soft">input: {instances.values[input]}</span>
+                  {/if}
+                {/if}
+              </td>
+            {/each}
+          </tr>
+        {:else}
+          <tr><td class="soft" colspan={seats.length + 1}>{terms.emptyLog}</td></tr>
+        {/each}
+      </tbody>
+    </table>
+  </ScrollRegion>
+{:else}
+  <LogTable {...props} />
+{/if}
+
+<style>
+  table {
+    width: max(100%, 44px + var(--columns) * 64px);
+    table-layout: fixed;
+  }
+
+  th,
+  td {
+    padding-inline: 2px;
+    vertical-align: top;
+  }
+
+  tr > :first-child {
+    width: 44px;
+  }
+
+  tbody tr {
+    border-top: 1px solid var(--line);
+  }
+
+  .cell {
+    display: flex;
+    flex-wrap: wrap;
+    overflow: hidden;
+    color: var(--ink-soft);
+    border: 1.5px dashed var(--line-strong);
+    border-radius: 4px;
+  }
+
+  .decided {
+    color: var(--ink);
+    font-weight: var(--semibold);
+    border: 1.5px solid var(--ink-soft);
+  }
+
+  b {
+    padding: 0 var(--s1);
+    color: var(--on-term);
+  }
+
+  .word {
+    padding: 0 2px;
+    font-size: var(--t-xs);
+  }
+
+  .note {
+    display: block;
+    font-size: var(--t-xs);
+  }
+</style>

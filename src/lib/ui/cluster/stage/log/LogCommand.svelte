@@ -1,0 +1,79 @@
+<script lang="ts">
+  import type { EntrySummary } from '#protocols/shared/contract/summary.ts';
+  import { typedText, moreText } from '#ui/cluster/model/batch-text.ts';
+  import type { ShownValue } from '#ui/cluster/model/values.ts';
+  import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+
+  /** The command of one row, spelled out. Where replicas differ, each version has a line, with the colour of its cells. */
+  interface Props {
+    readonly versions: readonly EntrySummary[];
+    /** One for each version; none if there is only one. */
+    readonly values: readonly ShownValue[];
+  }
+  const { versions, values }: Props = $props();
+  const room = roomProtocol();
+</script>
+
+{#if versions.length > 1}<b class="tone-unknown">{versions.length} versions</b>{/if}
+{#each versions as { batch }, i (i)}
+  {@const value = values[i]}
+  <p>
+    {#if value}
+      <i translate="no" style:background={value.colour}>
+        {value.name === value.letter ? value.letter : ''}
+      </i>
+    {/if}
+    <span>
+      {#if batch.command}
+        <code translate="no">{typedText(batch.command)}</code>
+        {#if batch.more}<span class="soft">{moreText(batch)}</span>{/if}
+      {:else}
+        <span class="soft">{batch.label || room.screen.terms.noop}</span>
+      {/if}
+    </span>
+  </p>
+{:else}
+  <p class="soft">no longer shown</p>
+{/each}
+
+<style>
+  b,
+  p {
+    font-size: var(--t-xs);
+    line-height: 1.25;
+  }
+
+  b {
+    display: block;
+  }
+
+  p {
+    display: flex;
+    gap: var(--s1);
+    align-items: flex-start;
+    overflow-wrap: anywhere;
+  }
+
+  code {
+    font-size: inherit;
+  }
+
+  /* It is narrower, so most commands keep to one line. */
+  @container log (max-width: 420px) {
+    code {
+      font-family: inherit;
+    }
+  }
+
+  i {
+    flex: none;
+    min-width: 1.1em;
+    min-height: 1.1em;
+    color: var(--on-term);
+    font-style: normal;
+    font-weight: var(--bold);
+    line-height: 1.1;
+    text-align: center;
+    border-radius: 3px;
+  }
+</style>

@@ -1,0 +1,36 @@
+<script lang="ts">
+  import type { SeatView } from '#ui/cluster/model/seat.ts';
+  import Explained from '#ui/base/kit/glossary/Explained.svelte';
+  import Why from '#ui/base/kit/glossary/Why.svelte';
+  import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import { whyTwice } from '#ui/cluster/model/reasons.ts';
+  import { notStoredAt, twiceIn } from './logs.ts';
+
+  /** Below the logs: the entries that nobody expects there. */
+  const { seats }: { readonly seats: readonly SeatView[] } = $props();
+  const room = roomProtocol();
+  const twice = $derived(twiceIn(seats));
+  const hasNoop = $derived(
+    seats.some(({ summary }) => summary?.log.some(({ kind }) => kind === 'noop')),
+  );
+  const hasUnstored = $derived(
+    seats.some((seat) => notStoredAt(seat, seat.summary?.lastIndex ?? 0) !== null),
+  );
+</script>
+
+{#if hasUnstored}
+  <p class="small tone-unknown">
+    “Not on disk” or “lost”: the disk said “written”, and that was a lie.
+  </p>
+{/if}
+{#if hasNoop || twice}
+  <p class="small soft">
+    {#if hasNoop}<Explained
+        text="The {room.screen.terms.noop} is an entry without a command."
+      />{/if}
+    {#if twice}
+      {@const about = `“${twice}” stands here more than once`}
+      {about}. <Why {about} why={whyTwice} />
+    {/if}
+  </p>
+{/if}

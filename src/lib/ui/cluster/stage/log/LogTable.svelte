@@ -1,0 +1,202 @@
+<script lang="ts">
+  import type { Attachment } from 'svelte/attachments';
+  import { on } from 'svelte/events';
+  import type { Removed } from '#ui/cluster/time/run.ts';
+  import type { SeatView } from '#ui/cluster/model/seat.ts';
+  import { logColumns } from './columns.ts';
+  import LogCommand from './LogCommand.svelte';
+  import LogEntry from './LogEntry.svelte';
+  import { batchText } from '#ui/cluster/model/batch-text.ts';
+  import LogOwner from './LogOwner.svelte';
+  import { highestIn, logRows, notStoredAt, valuesIn, type LogCell } from './logs.ts';
+  import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
+  import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import { watchWidth } from '#ui/base/kit/width.ts';
+
+  /** One row for each index, newest at the bottom: its command, and a cell for each replica that holds it. */
+  interface Props {
+    readonly seats: readonly SeatView[];
+    /** In the past: the entries that were removed later. */
+    readonly removed?: Removed | undefined;
+    readonly rowsMax?: number;
+    /** For a screen with several such tables. */
+    readonly label?: string;
+  }
+  const { seats, removed, rowsMax = 24, label }: Props = $props();
+
+  const room = roomProtocol();
+  const words = $derived(room.screen.terms);
+  /** Large clusters show fewer rows, because drawing takes time for each cell. */
+  const height = $derived(Math.min(rowsMax, Math.max(6, Math.floor(120 / seats.length))));
+  const rows = $derived(logRows(seats, height));
+  const newest = $derived(rows.at(-1)?.index ?? 0);
+  let width = $state(0);
+  const names = $derived(seats.map(({ name }) => name));
+  const { indexPx, commandPx, cellPx, isUpright, isStacked, charactersMax } = $derived(
+    logColumns(width, names, { index: newest, mark: words.eraMark(highestIn(rows)) }),
+  );
+
+  function title(seat: SeatView, index: number, cell: LogCell): string {
+    if (cell.kind === 'none') return `${seat.name} holds nothing in ${words.entry} ${index}`;
+    const done = cell.committed ? words.done : `not ${words.done}`;
+    const notStored = notStoredAt(seat, index);
+    const state = notStored ? `${done}, ${notStored}` : done;
+    if (cell.kind === 'older')
+      return `${seat.name}, ${words.entry} ${index}, ${state}, no longer shown`;
+    return `${seat.name}, ${words.entry} ${index}, ${words.era} ${cell.entry.term}, ${state}: ${batchText(cell.entry.batch) || words.noop}`;
+  }
+
+  /** Keeps the newest row in sight when the table grows or its frame shrinks, unless somebody has scrolled up to read. */
+  const follow: Attachment<HTMLElement> = (node) => {
+    let isFollowing = true;
+    let top = 0;
+    const stopListening = on(node, 'scroll', () => {
+      const isAtEnd = node.scrollHeight - node.scrollTop - node.clientHeight < 20;
+      isFollowing = isAtEnd || (isFollowing && node.scrollTop >= top);
+      top = node.scrollTop;
+    });
+    const sizes = new ResizeObserver(() => isFollowing && (node.scrollTop = node.scrollHeight));
+    for (const box of [node, ...node.children]) sizes.observe(box);
+    return () => {
+      stopListening();
+      sizes.disconnect();
+    };
+  };
+</script>
+
+<ScrollRegion {@attach follow} label={label ?? words.logs} framed>
+  <div {@attach watchWidth((px) => (width = px))}>
+    <table
+      style:--index="{indexPx}px"
+      style:--value-width={isStacked ? '100%' : 'auto'}
+      style:--cell="{cellPx}px"
+      style:min-width="{indexPx + commandPx + seats.length * cellPx}px"
+    >
+      <thead>
+        <tr>
+          <th class="index" scope="col"><span class="unseen">{words.entry}</span>#</th>
+          <th class="command" scope="col">command</th>
+          {#each seats as seat (seat.id)}
+            <th class="cell" scope="col" class:stale={seat.stale}>
+              <LogOwner {seat} {isUpright} first={rows[0]?.index ?? 1} />
+            </th>
+          {/each}
+        </tr>
+      </thead>
+      <tbody>
+        <!-- A new row reuses the elements of an old one. -->
+        {#each rows as row (row.index % height)}
+          {@const values = valuesIn(row, { charactersMax, empty: words.noop })}
+          <tr>
+            <th class="index number" scope="row">{row.index}</th>
+            <td class="command"><LogCommand versions={row.versions} {values} /></td>
+            {#each seats as seat, i (seat.id)}
+              {@const cell = row.cells[i] ?? { kind: 'none' }}
+              <td
+                class:frontier={seat.summary?.commitIndex === row.index}
+                class:stale={seat.stale}
+                title={title(seat, row.index, cell)}
+              >
+                <LogEntry
+                  {cell}
+                  value={cell.kind === 'entry' ? values[cell.version] : undefined}
+                  notStored={notStoredAt(seat, row.index)}
+                  removedAfterMs={removed?.get(seat.id)?.get(row.index)}
+                />
+              </td>
+            {/each}
+          </tr>
+        {:else}
+          <tr><td class="empty soft" colspan={seats.length + 2}>{words.emptyLog}</td></tr>
+        {/each}
+      </tbody>
+    </table>
+  </div>
+</ScrollRegion>
+
+<style>
+  div {
+    container: log / inline-size;
+  }
+
+  table {
+    table-layout: fixed;
+    border-collapse: separate;
+    border-spacing: 0;
+    font-size: var(--t-xs);
+  }
+
+  th,
+  td {
+    padding: 2px 1px;
+  }
+
+  thead {
+    position: sticky;
+    top: 0;
+    z-index: 2;
+    background: var(--raised);
+  }
+
+  thead th {
+    padding-block: var(--s1);
+    vertical-align: bottom;
+    border-bottom: 1px solid var(--line-strong);
+  }
+
+  .cell {
+    width: var(--cell);
+  }
+
+  /* They stay in sight while the replicas scroll sideways. */
+  .index,
+  .command {
+    position: sticky;
+    z-index: 1;
+    font-weight: var(--regular);
+    background: var(--raised);
+  }
+
+  .index {
+    left: 0;
+    width: var(--index);
+    padding-inline: 0 6px;
+    color: var(--ink-soft);
+    text-align: right;
+    white-space: nowrap;
+  }
+
+  .command {
+    left: var(--index);
+    padding-inline: 0 var(--s1);
+  }
+
+  thead :is(.index, .command) {
+    color: var(--ink-soft);
+  }
+
+  td {
+    border-bottom: 2px solid transparent;
+  }
+
+  /* A cell may have words below it, and stays level with its neighbours. */
+  td:not(.command) {
+    vertical-align: top;
+  }
+
+  td.frontier {
+    border-bottom-color: var(--ok);
+  }
+
+  .stale {
+    --ink: var(--ink-faint);
+
+    color: var(--ink);
+    filter: saturate(0.3);
+  }
+
+  .empty {
+    padding: var(--s4);
+    font-size: var(--t-s);
+  }
+</style>

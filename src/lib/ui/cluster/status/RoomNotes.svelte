@@ -1,0 +1,78 @@
+<script lang="ts">
+  import type { RoomHeader } from './header.ts';
+  import type { MoveActions } from './facilitation.ts';
+  import NewRoom from './NewRoom.svelte';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import { absenceSentence, betweenSentence, nextEpochSentence, thawSentence } from './words.ts';
+
+  /** Important notes for everybody: problems, and what blocks the room, until when, and who can end it. */
+  interface Props {
+    readonly header: RoomHeader;
+    readonly actions: MoveActions;
+  }
+  const { header, actions }: Props = $props();
+  const { absences, frozenUntil, isBetweenEpochs, isByHand } = $derived(header.facilitation);
+</script>
+
+{#if header.problem !== ''}<p class="note problem row wrap" role="alert">{header.problem}</p>{/if}
+{#each absences as absence (absence.home)}
+  <!-- Not read aloud at each change: it counts the seconds. -->
+  <div class="note gone row wrap">
+    <Icon name="warning" size={18} />
+    <span class="number" role="status" aria-live="off">{absenceSentence(absence, header)}</span>
+    {#if header.facilitation.mayMove && absence.home === ''}<NewRoom {header} {actions} />{/if}
+  </div>
+{/each}
+{#if header.nextEpoch?.isLate}
+  <p class="note gone row wrap" role="status">
+    <Icon name="epoch" size={18} /><span>{nextEpochSentence(header.nextEpoch, header)}</span>
+  </p>
+{:else if isBetweenEpochs && !header.nextEpoch}
+  <p class="note gone row wrap" role="status">
+    <Icon name="epoch" size={18} /><span>{betweenSentence(header)}</span>
+  </p>
+{/if}
+{#if frozenUntil !== null}
+  <p class="note row wrap" class:hand={isByHand} role="status">
+    <Icon name="snow" size={18} /><span class="number">{thawSentence(header)}</span>
+  </p>
+{/if}
+
+<style>
+  .note {
+    gap: var(--s1) var(--s2);
+    padding: var(--s2) var(--s4);
+    font-weight: var(--semibold);
+    background: var(--sunken);
+    border-radius: var(--radius);
+  }
+
+  .note span {
+    flex: 1 1 16rem;
+  }
+
+  .gone > span,
+  .gone > :global(svg) {
+    color: var(--unknown);
+  }
+
+  .hand {
+    color: var(--surface);
+    background: var(--ok);
+    border-radius: 0;
+  }
+
+  .problem {
+    color: var(--fail);
+    background: var(--fail-wash);
+  }
+
+  @media (--phone) {
+    .note {
+      padding: var(--s1) var(--s2);
+      font-size: var(--t-xs);
+      line-height: 1.3;
+      border-radius: 0;
+    }
+  }
+</style>

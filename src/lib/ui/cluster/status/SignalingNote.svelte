@@ -1,0 +1,42 @@
+<script lang="ts">
+  import type { SignalingView } from './signaling.ts';
+  import Icon from '#ui/base/kit/Icon.svelte';
+
+  /** Whether the signaling server is reachable. Newcomers need it to join; a running room does not. */
+  interface Props {
+    readonly signaling: SignalingView;
+  }
+  const { signaling }: Props = $props();
+  const words = {
+    connected: 'server connected',
+    reconnecting: 'server unreachable',
+    refused: 'server refused this tab',
+    none: 'alone in this tab',
+  } as const;
+  const bad = $derived(signaling.state === 'reconnecting' || signaling.state === 'refused');
+</script>
+
+<span class="note small" class:bad role="status" title={signaling.text}>
+  {#if bad}<Icon name="warning" size={16} />{/if}
+  <span>{words[signaling.state]}</span>
+  {#if bad && signaling.text !== ''}<span class="why">{signaling.text}</span>{/if}
+</span>
+
+<style>
+  .note {
+    display: inline-flex;
+    align-items: center;
+    gap: var(--s1);
+    min-width: 0;
+    color: var(--ink-soft);
+  }
+
+  .bad {
+    color: var(--unknown);
+    font-weight: var(--semibold);
+  }
+
+  .why {
+    font-weight: var(--regular);
+  }
+</style>

@@ -1,0 +1,145 @@
+/** What a screen says about the facilitators, and about a room that waits for one of them. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { authorityLimits } from '#signaling/rules/authority.ts';
+import type { Visit } from '#runtime/room/entry/room-entry.ts';
+import type { Invitation } from '#runtime/room/invitations.ts';
+import { pairingNumber, type PairingState } from '#runtime/room/charter/pairing.ts';
+import type { RoomSession } from '#runtime/room/session.ts';
+import { nameTag } from '#ui/cluster/model/foreign/tags.ts';
+
+/** All facilitators of a room are gone. */
+export interface AbsenceView {
+  /** Code of the big room if its facilitators are gone and this is a group's room; empty for the room on the screen. */
+  readonly home: string;
+  /** Their names, as far as this tab knows them. */
+  readonly names: readonly string[];
+  readonly goneMs: number;
+  /** Whether they have been gone for so long that a freeze has ended. */
+  readonly isAbandoned: boolean;
+  /** Whether they have left bots or a freeze behind. */
+  readonly hadBots: boolean;
+  readonly hadFrozen: boolean;
+}
+
+export interface FacilitatorView {
+  readonly id: MemberId;
+  readonly name: string;
+  readonly role: 'founder' | 'deputy';
+  readonly mine: boolean;
+  readonly isHere: boolean;
+}
+
+/** How far a second device has come, on either device. `name`: who has used the code. */
+export type PairingView =
+  | { readonly step: 'offering'; readonly code: string }
+  | { readonly step: 'confirming'; readonly name: string; readonly number: string }
+  | { readonly step: 'comparing'; readonly number: string }
+  | { readonly step: Exclude<PairingState['step'], 'offering' | 'confirming' | 'comparing'> };
+
+export interface InvitationView extends Invitation {
+  readonly from: MemberId;
+  /** The sender's name. */
+  readonly name: string;
+}
+
+export interface FacilitationView {
+  /** The founder, then the deputies. */
+  readonly facilitators: readonly FacilitatorView[];
+  /** Whether this screen's person opened the room, and whether there is space for one more deputy of theirs. */
+  readonly isFounder: boolean;
+  readonly mayAddDeputy: boolean;
+  readonly pairing: PairingView;
+  readonly absences: readonly AbsenceView[];
+  /** Whether people may move to a new room. Not from a group whose big room can still call it back. */
+  readonly mayMove: boolean;
+  /** To other rooms; none while a facilitator is here. */
+  readonly invitations: readonly InvitationView[];
+  /** The big room, for somebody who came straight into a group's room, and was not called back with it. */
+  readonly wayBack: Invitation | null;
+  /** Whether the epoch has ended and no other has begun. */
+  readonly isBetweenEpochs: boolean;
+  /** When a freeze ends by itself, in ms since 1970; `null`: the room is not frozen. */
+  readonly frozenUntil: number | null;
+  /** Whether people take the steps of their replicas by hand during this freeze. */
+  readonly isByHand: boolean;
+}
+
+/** For a room whose facilitators are all gone. */
+export interface MoveActions {
+  /** Leaves this room for a new one, and invites its people. */
+  openNewRoom(): void;
+  acceptInvitation(invitation: Invitation): void;
+  declineInvitation(from: MemberId): void;
+}
+
+/** Shorter absences and gaps between epochs are not shown, in ms: a reload and a new epoch take a moment. */
+const saidAfterMs = 5_000;
+
+export function facilitationOf({
+  session,
+  home,
+  facilitator,
+}: Pick<Visit, 'session' | 'home' | 'facilitator'>): FacilitationView {
+  const { gossip, freeze, run, options } = session;
+  const end = run && facilitator.epochs.agreedEnd(run);
+  const away = home && absenceOf(home.session, home.code);
+  const own = absenceOf(session, '');
+  const isFounder = session.id === session.founder;
+  return {
+    facilitators: session.facilitators.map((id) => ({
+      id,
+      name: nameTag(id),
+      role: id === session.founder ? 'founder' : 'deputy',
+      mine: id === session.id,
+      isHere: gossip.attendance.isHere(id),
+    })),
+    isFounder,
+    mayAddDeputy: isFounder && session.facilitators.length <= authorityLimits.deputiesMax,
+    pairing: pairingOf(session),
+    mayMove: own?.isAbandoned === true && (!home || away?.isAbandoned === true),
+    invitations: gossip.invitations.shown.map((one) => ({
+      ...one,
+      name: nameTag(one.from),
+    })),
+    wayBack:
+      !home && session.charter?.home ? { type: 'invitation', ...session.charter.home } : null,
+    absences: [...(own ? [own] : []), ...(away ? [away] : [])],
+    isBetweenEpochs: end !== null && options.clock.now() - end.heardAt >= saidAfterMs,
+    frozenUntil: freeze.until,
+    isByHand: freeze.isByHand,
+  };
+}
+
+function pairingOf(session: RoomSession): PairingView {
+  const { state } = session.gossip.pairing;
+  switch (state.step) {
+    case 'confirming': {
+      const number = pairingNumber(state.nonce, state.device);
+      return { step: state.step, name: nameTag(state.device), number };
+    }
+    case 'comparing':
+      return { step: state.step, number: pairingNumber(state.nonce, session.id) };
+    default:
+      return state;
+  }
+}
+
+function absenceOf(session: RoomSession, home: string): AbsenceView | null {
+  const { gossip, moderation, facilitators, charter } = session;
+  const { goneMs, isAbandoned } = gossip.attendance;
+  if (goneMs === null || goneMs < saidAfterMs) return null;
+  const names = facilitators.flatMap((id) => (moderation.names.has(id) ? nameTag(id) : []));
+  const hadBots = charter?.bots.some(({ tab }) => facilitators.includes(tab)) ?? false;
+  return { home, names, goneMs, isAbandoned, hadBots, hadFrozen: Boolean(charter?.frozen) };
+}
+
+/** The facilitator whom a screen names: the one who conducts the lessons, unless only another one is here. */
+export function facilitatorToName({
+  gossip,
+  conductor,
+  founder,
+  facilitators,
+}: RoomSession): MemberId {
+  const first = conductor ?? founder;
+  return [first, ...facilitators].find((id) => gossip.attendance.isHere(id)) ?? first;
+}

@@ -1,0 +1,94 @@
+/** What the screens of members know of the hall. Only facilitators know who is in it. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { signalingLimits } from '#signaling/rules/messages.ts';
+import type { Visit } from '#runtime/room/entry/room-entry.ts';
+
+export interface GuestView {
+  readonly id: MemberId;
+  /** As all screens show it. It is no tag, because a thousand tags would be filtered for each picture. */
+  readonly name: string;
+  /** When it came, in ms since 1970. */
+  readonly since: number;
+  readonly isPresent: boolean;
+  /** A screen that only watches. */
+  readonly isWatching: boolean;
+  readonly isHandRaised: boolean;
+  readonly isRenamed: boolean;
+  /** Whether it sends more than it may. */
+  readonly isFlooding: boolean;
+}
+
+export interface HallStatus {
+  readonly isOpen: boolean;
+  /** Why the hall cannot be opened or closed now, in words; `null` if it can. */
+  readonly fixedBecause: string | null;
+  /** Whether a lesson decides who has a seat. */
+  readonly isInLesson: boolean;
+  /** The people who are in the hall now, without screens. */
+  readonly count: number;
+  /** Those who have raised a hand, the earliest first. */
+  readonly hands: readonly MemberId[];
+  /** In the order in which they came, also absent ones. Nobody here is a member or removed. */
+  readonly guests: readonly GuestView[];
+}
+
+type Listed = Pick<HallStatus, 'count' | 'hands' | 'guests'>;
+
+/** By session: the last list, and what it was made from. A screen asks with every frame. */
+const lists = new WeakMap<object, { sources: readonly unknown[]; listed: Listed }>();
+
+function listOf({ session, hall }: Visit): Listed {
+  const { names, rules } = session.moderation;
+  const sources = [hall.guests, names];
+  const known = lists.get(session);
+  if (known?.sources.every((source, i) => source === sources[i])) return known.listed;
+  const renamed = new Set(rules.given.map(({ id }) => id));
+  const inHall = hall.guests.filter(({ id, isPresent }) => {
+    return !rules.removed.has(id) && (isPresent || !session.gossip.members.get(id)?.present);
+  });
+  const people = inHall.filter(({ isPresent, isWatching }) => isPresent && !isWatching);
+  const listed = {
+    count: people.length,
+    hands: people
+      .filter(({ handSince }) => handSince !== null)
+      .toSorted((a, b) => (a.handSince ?? 0) - (b.handSince ?? 0))
+      .map(({ id }) => id),
+    guests: inHall.map(({ id, since, isPresent, isWatching, isFlooding, handSince }) => ({
+      id,
+      name: session.moderation.nameOf(id),
+      since,
+      isPresent,
+      isWatching,
+      isFlooding,
+      isHandRaised: isPresent && handSince !== null,
+      isRenamed: renamed.has(id),
+    })),
+  };
+  lists.set(session, { sources, listed });
+  return listed;
+}
+
+export function hallStatusOf(visit: Visit): HallStatus {
+  const { door, conductor } = visit.session;
+  const listed = listOf(visit);
+  return {
+    ...listed,
+    isOpen: door.hall !== undefined,
+    fixedBecause: whyFixed(visit, listed),
+    isInLesson: conductor !== null,
+  };
+}
+
+function whyFixed({ session, via, group }: Visit, { guests }: Listed): string | null {
+  const places = signalingLimits.membersPerRoomMax;
+  if (via === 'peers') {
+    return `This room holds ${places} people. A hall needs a Synod server to pass on its messages, and this room uses a PeerServer.`;
+  }
+  if (group) return 'The room of a group has no hall.';
+  if (!session.door.hall) {
+    return session.charter?.split ? 'Groups need links. Call them back to open the hall.' : null;
+  }
+  const tabs = session.gossip.members.present().length - (session.charter?.bots.length ?? 0);
+  const here = tabs + guests.filter(({ isPresent }) => isPresent).length;
+  return here > places ? `The hall stays open: without it, a room holds ${places} people.` : null;
+}

@@ -1,0 +1,35 @@
+/** The state of the signaling server, for a screen. */
+import type { SignalingState } from '#runtime/room/entry/signaling-client.ts';
+
+export interface SignalingView {
+  readonly state: 'connected' | 'reconnecting' | 'refused' | 'none';
+  /** A sentence that says what to do; empty if all is well. */
+  readonly text: string;
+}
+
+const noAnswer = 'The signaling server does not answer.';
+const goesOn = 'The room goes on without it; nobody new can join until it is back.';
+
+export function signalingView(state: SignalingState): SignalingView {
+  switch (state.state) {
+    case 'connected':
+      return { state: 'connected', text: '' };
+    case 'refused':
+      return { state: 'refused', text: state.why };
+    case 'waiting':
+      return { state: 'refused', text: 'Wait until the facilitator lets you in.' };
+    case 'other version':
+      return { state: 'refused', text: 'The room runs another version.' };
+    case 'closed':
+      return { state: 'none', text: '' };
+    default:
+      return {
+        state: 'reconnecting',
+        text: `${state.state === 'reconnecting' && state.why !== '' ? state.why : noAnswer} ${goesOn}`,
+      };
+  }
+}
+
+/** Four digits from a member's id. They tell apart guests who wait with the same name. */
+export const waitingNumber = (id: string): string =>
+  String(Number.parseInt(id.slice(0, 8), 16) % 10_000).padStart(4, '0');

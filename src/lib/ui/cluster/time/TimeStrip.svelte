@@ -1,0 +1,153 @@
+<script lang="ts">
+  import type { LookBack } from './look-back.svelte.ts';
+  import { ago, clock, wallClockOf } from '#ui/base/kit/words/durations.ts';
+  import { eventNear, timeAt, xOf } from './strip.ts';
+  import TimePicture from './TimePicture.svelte';
+
+  /** The slider of the time bar. Pointing at it says what happened there. */
+  interface Props {
+    readonly lookBack: LookBack;
+    readonly from: number;
+    readonly to: number;
+    readonly now: number;
+  }
+  const { lookBack, from, to, now }: Props = $props();
+
+  /** Nearer events attract the pointer, in px. */
+  const reach = 5;
+  /** Moments younger than this are live, in ms. */
+  const freshMs = 500;
+
+  let width = $state(0);
+  /** Where the pointer is, in px. */
+  let pointed = $state<number | null>(null);
+  const frame = $derived({ from, to, width });
+  const run = $derived(lookBack.run);
+  const past = $derived(lookBack.picture !== null);
+  const at = $derived(past ? lookBack.position : now);
+  const near = $derived(pointed === null ? null : eventNear(run, frame, pointed, reach));
+  /** The wall clock of a moment. */
+  const dated = (moment: number) => clock(wallClockOf(run, moment));
+
+  function drag(event: PointerEvent & { currentTarget: HTMLElement }) {
+    const { left } = event.currentTarget.getBoundingClientRect();
+    const x = Math.min(width, Math.max(0, event.clientX - left));
+    pointed = x;
+    if (event.buttons === 0) return;
+    const moment = eventNear(run, frame, x, reach)?.moment ?? timeAt(frame, x);
+    if (!lookBack.isOpen || moment < now - freshMs) lookBack.seek(moment);
+    else if (past) lookBack.live();
+  }
+</script>
+
+<div
+  class="strip"
+  role="slider"
+  tabindex="0"
+  aria-label="Time"
+  aria-valuemin={0}
+  aria-valuemax={Math.round((now - (run.moments[0]?.at ?? now)) / 1_000)}
+  aria-valuenow={Math.round((now - at) / 1_000)}
+  aria-valuetext={!past ? 'live' : lookBack.isOpen ? `${ago(now - at)}, ${dated(at)}` : dated(at)}
+  bind:clientWidth={width}
+  onpointerdown={(event) => {
+    event.currentTarget.setPointerCapture(event.pointerId);
+    drag(event);
+  }}
+  onpointermove={drag}
+  onpointerleave={() => (pointed = null)}
+>
+  {#if width > 0}<TimePicture {run} {frame} />{/if}
+  <p class="scale number" class:past>
+    {#if lookBack.isOpen}
+      <span>{ago(now - from)}</span>
+      <span>{to > now ? '' : now - to < 1_000 ? 'now' : ago(now - to)}</span>
+    {:else}
+      <span>{dated(from)}</span>
+      <span>{dated(to)}</span>
+    {/if}
+  </p>
+  <i class="playhead" style:translate="{past ? xOf(frame, at) : width}px"></i>
+  {#if pointed !== null}
+    <p class="tip small" class:left={pointed > width / 2} style:translate="{pointed}px">
+      <span>
+        <b class="number">{dated(near?.moment ?? timeAt(frame, pointed))}</b>
+        {near?.text ?? ''}
+      </span>
+    </p>
+  {/if}
+</div>
+
+<style>
+  .strip {
+    position: relative;
+    min-width: 0;
+    margin-inline: var(--s2);
+    background: linear-gradient(var(--line) 0 0) 0 36px / 100% 12px no-repeat;
+    cursor: ew-resize;
+    touch-action: pan-y;
+    user-select: none;
+  }
+
+  .scale {
+    display: flex;
+    justify-content: space-between;
+    color: var(--ink-soft);
+    font-size: 11px;
+    line-height: 15px;
+  }
+
+  @media (--phone) {
+    .scale:not(.past) {
+      display: none;
+    }
+  }
+
+  .playhead {
+    position: absolute;
+    inset: 4px auto auto -1.5px;
+    width: 3px;
+    height: 38px;
+    background: var(--ink);
+  }
+
+  .playhead::after {
+    position: absolute;
+    top: 100%;
+    left: 50%;
+    width: 16px;
+    height: 16px;
+    background: var(--ink);
+    border-radius: 50%;
+    content: '';
+    translate: -50% -50%;
+  }
+
+  .tip {
+    position: absolute;
+    bottom: 100%;
+    left: 0;
+    z-index: 4;
+    width: 0;
+    pointer-events: none;
+  }
+
+  .tip span {
+    position: absolute;
+    bottom: 2px;
+    left: -12px;
+    width: max-content;
+    max-width: min(320px, 60vw);
+    padding: var(--s1) var(--s2);
+    color: var(--ink);
+    background: var(--raised);
+    border: 1px solid var(--line-strong);
+    border-radius: var(--radius);
+    box-shadow: var(--lift);
+  }
+
+  .tip.left span {
+    right: -12px;
+    left: auto;
+  }
+</style>

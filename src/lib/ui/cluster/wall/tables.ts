@@ -1,0 +1,112 @@
+/** The tables that every protocol has on a wall, and how a table fits many seats. */
+import type { Instances } from '#protocols/shared/contract/instances.ts';
+import { instanceRows } from '#ui/cluster/model/instances.ts';
+import type { SeatView } from '#ui/cluster/model/seat.ts';
+import { colourOf } from '#ui/cluster/model/values.ts';
+import type { ProtocolScreen } from '#ui/cluster/protocols/protocol-screen.ts';
+import {
+  batchCell,
+  wordCell,
+  type WallCell,
+  type WallFacts,
+  type WallTable,
+} from '#ui/cluster/protocols/wall-table.ts';
+import { logRows, notStoredAt, type LogCell, type LogRow } from '#ui/cluster/stage/log/logs.ts';
+import { logTailMax } from '#protocols/shared/contract/summary.ts';
+
+const factsMax = 7;
+
+function decisionsTable({ seats }: WallFacts, { values }: Instances): WallTable {
+  const facts = instanceRows(seats, factsMax)
+    .toReversed()
+    .map(({ instance, cells }) => ({
+      head: `${instance}`,
+      cells: cells.map((cell): WallCell | null => {
+        const bit = cell?.decision ?? cell?.input ?? null;
+        if (bit === null) return null;
+        const state = cell?.decision === null ? 'open' : 'done';
+        return { text: values[bit], state, colour: colourOf(values[bit]) };
+      }),
+    }));
+  const note = facts.length > 0 ? 'Solid: decided. Dashed: only its wish.' : 'Nothing yet.';
+  return { title: 'What each has decided', facts, note };
+}
+
+/** The newest entries of all logs. Those without a command stay out until the audience knows the word. */
+export function logsTable(given: WallFacts, { terms, instances }: ProtocolScreen): WallTable {
+  if (instances) return decisionsTable(given, instances);
+  const { seats, knows } = given;
+  const hasNoops = knows('no-op');
+  function cellOf(cell: LogCell, seat: SeatView | undefined, index: number): WallCell | null {
+    if (cell.kind === 'none' || !seat) return null;
+    const state = cell.committed ? 'done' : 'open';
+    if (cell.kind === 'older') return wordCell(isCompacted(seat, index) ? 'snapshot' : '…', state);
+    const { kind, batch } = cell.entry;
+    if (kind === 'noop') return hasNoops ? wordCell('no-op', state) : null;
+    const notStored = notStoredAt(seat, index);
+    if (notStored)
+      return wordCell(notStored === 'only in memory' ? 'not on disk' : 'lost', 'fault');
+    return kind === 'config' ? wordCell('new members', state) : batchCell(batch, state);
+  }
+  const rows = logRows(seats, logTailMax);
+  const known = rows.filter(({ versions }) =>
+    versions.some(({ kind }) => hasNoops || kind !== 'noop'),
+  );
+  // Just after a checkpoint, no log has an entry left. One row still shows how far each has come.
+  const forgotten = rows.findLast(({ versions }) => versions.length === 0);
+  const shown = known.length === 0 && forgotten ? [forgotten] : known.slice(-factsMax);
+  const facts = shown.map(({ index, cells }) => ({
+    head: knows(terms.entry) ? `${index}` : '',
+    cells: cells.map((cell, i) => cellOf(cell, seats[i], index)),
+  }));
+  return { title: 'The log of each computer', facts, note: noteOn(shown, rows, seats) };
+}
+
+const isCompacted = ({ summary }: SeatView, index: number): boolean =>
+  index <= (summary?.snapshotIndex ?? 0);
+
+/** The sentences below the table. `rows` are the newest rows of the logs, and the table has those in `shown`. */
+function noteOn(shown: readonly LogRow[], rows: readonly LogRow[], seats: readonly SeatView[]) {
+  const [oldest] = shown;
+  if (!oldest) return (rows[0]?.index ?? 1) === 1 ? 'No command yet.' : 'No new command.';
+  const hasSnapshot = seats.some(
+    (seat, i) => oldest.cells[i]?.kind === 'older' && isCompacted(seat, oldest.index),
+  );
+  const key = 'Solid: final. Dashed: not final yet.';
+  return hasSnapshot ? `${key} A snapshot keeps only the result of old commands.` : key;
+}
+
+export interface WallLine {
+  readonly head: string;
+  readonly cells: readonly (WallCell | null)[];
+}
+
+/** What is drawn: heads of columns, and lines below them. */
+export interface WallGrid {
+  readonly heads: readonly string[];
+  readonly lines: readonly WallLine[];
+  readonly isBySeat: boolean;
+}
+
+/** So many columns of words fit beside the ring. */
+const columnsMax = 5;
+const linesMax = 9;
+
+/** Few seats get a column each. More get a line each, and in a crowd those with equal cells share one. */
+export function wallGridOf({ facts }: WallTable, names: readonly string[]): WallGrid {
+  if (names.length <= columnsMax) return { heads: names, lines: facts, isBySeat: false };
+  const shown = facts.slice(1 - columnsMax);
+  const all = names.map((head, i) => ({ head, cells: shown.map(({ cells }) => cells[i] ?? null) }));
+  const groups = new Map<string, WallLine[]>();
+  for (const [i, line] of all.entries()) {
+    const key = all.length > linesMax ? JSON.stringify(line.cells) : `${i}`;
+    groups.set(key, [...(groups.get(key) ?? []), line]);
+  }
+  const lines = [...groups.values()]
+    .sort((a, b) => b.length - a.length)
+    .map((group) => ({
+      head: group.length > 1 ? `${group.length} computers` : (group[0]?.head ?? ''),
+      cells: group[0]?.cells ?? [],
+    }));
+  return { heads: shown.map(({ head }) => head), lines, isBySeat: true };
+}

@@ -1,0 +1,67 @@
+<script lang="ts">
+  import type { MemberId } from '#protocols/shared/contract/ids.ts';
+  import type { BotsView } from './bots.ts';
+  import { count } from '#ui/base/kit/words/amounts.ts';
+
+  /** Adds and removes bots, which fill seats that nobody takes. */
+  interface Props {
+    readonly view: BotsView;
+    readonly onAdd: (more: number) => void;
+    readonly onRemove: (bot: MemberId) => void;
+  }
+  const { view, onAdd, onRemove }: Props = $props();
+  const last = $derived(view.bots.at(-1));
+</script>
+
+<fieldset class="stack">
+  <legend>Bots</legend>
+  <p class="small soft">
+    Bots are replicas in this tab for seats that nobody takes. Each has its own key and disk. You
+    can see their screens too.
+  </p>
+  <div class="row wrap">
+    <button
+      type="button"
+      aria-label="One bot fewer"
+      disabled={last === undefined}
+      onclick={() => last && onRemove(last.id)}
+    >
+      −
+    </button>
+    <span class="number" role="status">{count(view.bots.length, 'bot')}</span>
+    <button
+      type="button"
+      aria-label="One bot more"
+      disabled={view.fullBecause !== null}
+      onclick={() => onAdd(1)}
+    >
+      +
+    </button>
+    <button
+      class="fill"
+      type="button"
+      disabled={view.missing === 0 || view.fullBecause !== null}
+      onclick={() => onAdd(view.missing)}
+    >
+      Fill up to {view.enough} seats
+    </button>
+  </div>
+  {#if view.fullBecause !== null}<p class="small soft">{view.fullBecause}</p>{/if}
+</fieldset>
+
+<style>
+  .row span {
+    min-width: 3.6em;
+    text-align: center;
+    font-weight: var(--semibold);
+  }
+
+  .row button {
+    min-width: var(--touch);
+    padding-inline: var(--s3);
+  }
+
+  .fill {
+    flex: 1 0 auto;
+  }
+</style>

@@ -1,0 +1,91 @@
+<script lang="ts">
+  import type { LeaderAction, LeadershipMember } from './leadership.ts';
+  import ConfirmButton from '#ui/base/kit/ConfirmButton.svelte';
+
+  /** For the person whose replica leads: hand over, admit latecomers, and remove members that are gone. */
+  interface Props {
+    readonly members: readonly LeadershipMember[];
+    readonly onAct: (operation: LeaderAction['operation']) => void;
+  }
+  const { members, onAct }: Props = $props();
+  const id = $props.id();
+  const standings = {
+    voter: 'votes',
+    learner: 'learner, no vote yet',
+    leaving: 'is leaving',
+    outside: 'not a member',
+  } as const;
+</script>
+
+<ul>
+  {#each members as member (member.id)}
+    <li class="stack tight">
+      <p class="who">
+        <strong>{member.name}</strong> <span class="small soft">{standings[member.standing]}</span>
+      </p>
+      <div class="acts">
+        {#each member.acts as act, i (act.label)}
+          {@const said = `${id}-${member.id}-${i}`}
+          {#if act.label === 'Remove'}
+            <ConfirmButton
+              label="{act.label} {member.name}"
+              confirm="Really remove?"
+              disabled={act.disabledBecause !== null}
+              onConfirm={() => onAct(act.operation)}
+              describedBy={said}
+            />
+          {:else}
+            <button
+              type="button"
+              aria-describedby={said}
+              disabled={act.disabledBecause !== null}
+              onclick={() => onAct(act.operation)}
+            >
+              {act.label === 'Hand over' ? 'Hand over to' : act.label}
+              {member.name}
+            </button>
+          {/if}
+          <p id={said} class="small soft number">{act.disabledBecause ?? act.forecast}</p>
+        {/each}
+      </div>
+    </li>
+  {:else}
+    <li class="soft small stack tight">You are the only member.</li>
+  {/each}
+</ul>
+
+<style>
+  li {
+    padding: var(--s2) 0;
+    border-top: 1px solid var(--line);
+  }
+
+  li:first-child {
+    padding-top: 0;
+    border-top: 0;
+  }
+
+  .who {
+    display: flex;
+    gap: var(--s2);
+    align-items: baseline;
+  }
+
+  .acts {
+    display: grid;
+    grid-template-columns: minmax(118px, auto) minmax(0, 1fr);
+    gap: var(--s1) var(--s2);
+    align-items: center;
+  }
+
+  .acts :global(button) {
+    padding-inline: var(--s2);
+    font-size: var(--t-s);
+    line-height: 1.2;
+  }
+
+  .acts p {
+    font-size: var(--t-xs);
+    line-height: 1.3;
+  }
+</style>

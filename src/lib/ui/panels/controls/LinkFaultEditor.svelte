@@ -1,0 +1,151 @@
+<script lang="ts">
+  import { noFault, type LinkChange, type LinkFault } from '#runtime/controls/link-fault.ts';
+
+  /** All faults that people can put on one link. Each control takes effect at once. */
+  interface Props {
+    readonly fault: LinkFault;
+    /** The name of the peer. */
+    readonly name: string;
+    /** Gets only what changes, because `fault` may not show the last change yet. */
+    readonly onChange: (change: LinkChange) => void;
+  }
+  const { fault, name, onChange }: Props = $props();
+  const id = $props.id();
+
+  const ways: readonly { cut: LinkFault['cut']; label: string }[] = [
+    { cut: null, label: 'None' },
+    { cut: 'both', label: 'Both ways' },
+    { cut: 'out', label: 'What I send' },
+    { cut: 'in', label: 'What I hear' },
+  ];
+
+  type Dial = 'delayMs' | 'jitterMs' | 'loss' | 'duplicate' | 'reorder';
+  const dials: readonly {
+    field: Dial;
+    label: string;
+    max: number;
+    step: number;
+    unit: 'ms' | '%';
+  }[] = [
+    { field: 'delayMs', label: 'Delay', max: 3_000, step: 50, unit: 'ms' },
+    { field: 'jitterMs', label: 'Jitter, plus or minus', max: 1_000, step: 25, unit: 'ms' },
+    { field: 'loss', label: 'Loss', max: 1, step: 0.05, unit: '%' },
+    { field: 'duplicate', label: 'Sent twice', max: 1, step: 0.05, unit: '%' },
+    { field: 'reorder', label: 'Out of order', max: 1, step: 0.05, unit: '%' },
+  ];
+  /** A dial shows a share from 0 to 1, and a fault has it per mille. */
+  const scales = { ms: 1, '%': 1_000 } as const;
+  const shown = (value: number, unit: 'ms' | '%') =>
+    unit === 'ms' ? `${value} ms` : `${Math.round(value * 100)} %`;
+  const turn = (field: Dial, value: number) =>
+    onChange({ peer: fault.peer, [field]: Math.round(value) });
+</script>
+
+<div class="editor stack tight">
+  <fieldset>
+    <legend class="small">Cut the link to {name}</legend>
+    {#each ways as way (way.label)}
+      <label class:chosen={fault.cut === way.cut}>
+        <input
+          class="unseen"
+          type="radio"
+          name="{id}-cut"
+          checked={fault.cut === way.cut}
+          onchange={() => onChange({ peer: fault.peer, cut: way.cut })}
+        />
+        {way.label}
+      </label>
+    {/each}
+  </fieldset>
+  {#each dials as dial (dial.field)}
+    {@const value = fault[dial.field] / scales[dial.unit]}
+    <div class="dial">
+      <label for="{id}-{dial.field}">{dial.label}</label>
+      <output class="number small" for="{id}-{dial.field}" class:hurt={value > 0}>
+        {shown(value, dial.unit)}
+      </output>
+      <input
+        id="{id}-{dial.field}"
+        type="range"
+        min="0"
+        max={dial.max}
+        step={dial.step}
+        {value}
+        aria-valuetext={shown(value, dial.unit)}
+        oninput={({ currentTarget }) =>
+          turn(dial.field, currentTarget.valueAsNumber * scales[dial.unit])}
+      />
+    </div>
+  {/each}
+  <button class="quiet" type="button" onclick={() => onChange(noFault(fault.peer))}>
+    Heal this link
+  </button>
+</div>
+
+<style>
+  .editor {
+    padding: var(--s1) var(--s3) var(--s2);
+  }
+
+  fieldset {
+    display: grid;
+    grid-template-columns: repeat(4, 1fr);
+    gap: 0;
+    padding-bottom: var(--s2);
+  }
+
+  legend {
+    padding-bottom: var(--s1);
+  }
+
+  fieldset label {
+    display: grid;
+    place-items: center;
+    min-height: var(--touch);
+    padding: 0 var(--s1);
+    font-size: var(--t-xs);
+    line-height: 1.15;
+    text-align: center;
+    color: var(--ink);
+    background: var(--raised);
+    border: 1px solid var(--line-strong);
+    border-right-width: 0;
+    cursor: pointer;
+  }
+
+  fieldset label:first-of-type {
+    border-radius: var(--radius) 0 0 var(--radius);
+  }
+
+  fieldset label:last-of-type {
+    border-right-width: 1px;
+    border-radius: 0 var(--radius) var(--radius) 0;
+  }
+
+  fieldset label.chosen {
+    color: var(--surface);
+    background: var(--ink);
+    border-color: var(--ink);
+  }
+
+  fieldset label:focus-within {
+    outline: 2.5px solid var(--ok);
+    outline-offset: 2px;
+  }
+
+  .dial {
+    display: grid;
+    grid-template-columns: 1fr auto;
+    align-items: end;
+  }
+
+  .dial input {
+    grid-column: 1 / -1;
+    min-height: 36px;
+  }
+
+  .hurt {
+    color: var(--fail);
+    font-weight: var(--semibold);
+  }
+</style>

@@ -1,0 +1,79 @@
+<script lang="ts">
+  import type { Instances } from '#protocols/shared/contract/instances.ts';
+  import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
+  import { begunBy, botsOnlySentence } from '#ui/cluster/model/instances.ts';
+  import MyPicture from './MyPicture.svelte';
+  import type { ControlsView } from './view.ts';
+  import Explained from '#ui/base/kit/glossary/Explained.svelte';
+  import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import { isGone } from '#ui/cluster/model/seat.ts';
+  import { shortList } from '#ui/base/kit/words/names.ts';
+
+  /** A person's part in a protocol without a log: the own input, and what the own replica makes of it. */
+  interface Props {
+    readonly view: ControlsView;
+    readonly instances: Instances;
+    readonly operate: (operation: OperatorRequest) => void;
+  }
+  const { view, instances, operate }: Props = $props();
+  const { seats } = $derived(view);
+  const room = roomProtocol();
+  const { terms } = $derived(room.screen);
+  const seat = $derived(seats.find((one) => one.mine));
+  const open = $derived(seat?.summary?.instances?.open);
+  const isAsked = $derived(instances.inputs === 'all' || seat?.index === 0);
+  const mayGive = $derived(seat && !isGone(seat) && open?.wantsInput);
+  const last = $derived(begunBy(seat?.summary ?? null).findLast((one) => one.decision !== null));
+
+  const status = $derived.by(() => {
+    const hint = botsOnlySentence(seats, instances);
+    if (!seat) return `You have no seat, so you give no input. ${hint}`;
+    if (!open || isGone(seat)) return 'Your replica does not run.';
+    if (!isAsked)
+      return `${seats[0]?.name} is the ${terms.roles.leader}. You give no input. ${hint}`;
+    const which = `${terms.entry} ${open.instance}`;
+    if (open.wantsInput) return `Choose your input for ${which}.`;
+    const missing = seats.filter(({ id }) => open.waitsFor.includes(id)).map(({ name }) => name);
+    const waits = missing.length === 0 ? '' : ` Not heard yet: ${shortList(missing)}.`;
+    return `Your replica works on ${which}.${waits}`;
+  });
+</script>
+
+<p role="status">
+  {#if last && last.decision !== null}
+    Your replica decided <strong>{instances.values[last.decision]}</strong> in {terms.entry}
+    {last.instance}.
+  {/if}
+  <Explained text={status} />
+</p>
+{#if seat && isAsked}
+  <div class="values" role="group" aria-label="My input">
+    {#each [0, 1] as const as value (value)}
+      <button
+        type="button"
+        class:primary={mayGive}
+        aria-disabled={!mayGive}
+        onclick={() =>
+          mayGive && open && operate({ type: 'propose', instance: open.instance, value })}
+      >
+        {instances.values[value]}
+      </button>
+    {/each}
+  </div>
+{/if}
+<MyPicture {view} {operate} />
+
+<style>
+  .values {
+    display: grid;
+    grid-template-columns: 1fr 1fr;
+    gap: var(--s2);
+    margin: var(--s2) 0;
+  }
+
+  button {
+    min-height: 52px;
+    font-size: var(--t-l);
+    text-transform: capitalize;
+  }
+</style>

@@ -1,0 +1,145 @@
+<script lang="ts">
+  import { flushSync } from 'svelte';
+  import type { Served } from '#protocols/shared/contract/client.ts';
+  import type { ClientCommand } from '#runtime/controls/actions.ts';
+  import CommandFields from './CommandFields.svelte';
+  import { helpFor, parseCommand, quickFor, usageOf } from './commands.ts';
+  import Explained from '#ui/base/kit/glossary/Explained.svelte';
+
+  /** The client of this tab: sends commands, typed as a line or in fields. */
+  interface Props {
+    /** The ways in which the room's protocol can serve a read. */
+    readonly ways: readonly Served[];
+    readonly onSend: (command: ClientCommand) => void;
+    /** Why nothing can be sent; `null` when it can. */
+    readonly disabledBecause?: string | null;
+    /** Sample commands, which fill the line. */
+    readonly quick?: readonly string[];
+  }
+  const { ways, onSend, disabledBecause = null, quick = quickFor(ways) }: Props = $props();
+  const id = $props.id();
+
+  let way = $state<'line' | 'fields'>('line');
+  let line = $state('');
+  let problem = $state('');
+  const help = $derived(helpFor(line));
+  let send: HTMLElement | undefined = $state();
+
+  function fill(text: string) {
+    flushSync(() => {
+      way = 'line';
+      line = text;
+      problem = '';
+    });
+    // Not the line itself: the keyboard of a phone would cover the result.
+    send?.focus();
+    send?.scrollIntoView({ block: 'nearest' });
+  }
+
+  function submit(text: string): boolean {
+    const parsed = parseCommand(text, ways);
+    problem = parsed.ok ? '' : parsed.error;
+    if (parsed.ok) onSend(parsed.command);
+    return parsed.ok;
+  }
+</script>
+
+<div class="stack">
+  {#if way === 'line'}
+    <form
+      onsubmit={(event) => {
+        event.preventDefault();
+        if (submit(line)) line = '';
+      }}
+    >
+      <label class="unseen" for="{id}-line">Command, for example {usageOf('put')}</label>
+      <input
+        id="{id}-line"
+        class="mono"
+        data-command
+        translate="no"
+        bind:value={line}
+        placeholder={usageOf('put')}
+        autocomplete="off"
+        autocapitalize="none"
+        spellcheck="false"
+        aria-keyshortcuts="c"
+        aria-invalid={problem !== ''}
+        aria-describedby="{id}-problem"
+        disabled={disabledBecause !== null}
+      />
+      <button bind:this={send} class="primary" disabled={disabledBecause !== null}>Send</button>
+    </form>
+    {#if help}
+      <p class="small soft">
+        <Explained text={help} />
+      </p>
+    {/if}
+  {:else}
+    <CommandFields
+      {ways}
+      {onSend}
+      onProblem={(said) => (problem = said)}
+      disabled={disabledBecause !== null}
+    />
+  {/if}
+  <p id="{id}-problem" class="small problem" role="status">{disabledBecause ?? problem}</p>
+  <div class="quick wrap tight">
+    {#each quick as text (text)}
+      <button
+        type="button"
+        class="mono"
+        disabled={disabledBecause !== null}
+        translate="no"
+        onclick={() => fill(text)}
+      >
+        {text}
+      </button>
+    {/each}
+    <button
+      type="button"
+      class="quiet way"
+      onclick={() => {
+        way = way === 'line' ? 'fields' : 'line';
+        problem = '';
+      }}
+    >
+      {way === 'line' ? 'Use fields' : 'Type a line'}
+    </button>
+  </div>
+</div>
+
+<style>
+  form {
+    display: flex;
+    gap: var(--s2);
+  }
+
+  .primary {
+    scroll-margin-bottom: var(--covered);
+  }
+
+  .problem {
+    color: var(--fail);
+  }
+
+  .problem:empty {
+    display: none;
+  }
+
+  .quick .mono {
+    padding-inline: var(--s2);
+    font-size: var(--t-xs);
+    font-weight: var(--regular);
+    border-color: var(--line);
+  }
+
+  .way {
+    margin-left: auto;
+    padding-inline: var(--s2);
+    font-size: var(--t-s);
+    text-decoration: underline;
+    text-decoration-color: var(--line-strong);
+    text-underline-offset: 0.2em;
+  }
+</style>

@@ -1,0 +1,78 @@
+<script lang="ts">
+  import type { Served } from '#protocols/shared/contract/client.ts';
+  import { definitionOf, fieldsOf, storeOps } from '#protocols/shared/contract/commands.ts';
+  import type { ClientCommand } from '#runtime/controls/actions.ts';
+  import { checked, commandFrom } from './commands.ts';
+
+  /** The same commands as a form, easier on a phone: an operation and its fields. */
+  interface Props {
+    /** The ways in which the room's protocol can serve a read. */
+    readonly ways: readonly Served[];
+    readonly onSend: (command: ClientCommand) => void;
+    readonly onProblem: (problem: string) => void;
+    readonly disabled: boolean;
+  }
+  const { ways, onSend, onProblem, disabled }: Props = $props();
+  const id = $props.id();
+
+  let op = $state<ClientCommand['op']>('put');
+  /** By the names of the fields, so that a key stays when the operation changes. */
+  const texts = $state<Record<string, string>>({});
+  let read = $state<Served>('log');
+  const wayWords: Readonly<Record<Served, string>> = {
+    log: 'the log: a normal entry',
+    index: 'a read index: a round of heartbeats',
+    lease: "the leader's lease: relies on its clock",
+    local: 'this replica alone: may be stale',
+    quorum: 'equal answers from a quorum: uses no slot',
+  };
+
+  function submit(event: SubmitEvent) {
+    event.preventDefault();
+    // The next epoch may run a protocol that supports fewer ways to read.
+    const result = checked(commandFrom(op, texts, ways.includes(read) ? read : 'log'));
+    onProblem(result.ok ? '' : result.error);
+    if (result.ok) onSend(result.command);
+  }
+</script>
+
+<form onsubmit={submit}>
+  <div>
+    <label for="{id}-op">Operation</label>
+    <select id="{id}-op" bind:value={op} {disabled} data-command>
+      {#each storeOps as name (name)}
+        <option value={name}>{definitionOf(name).title ?? name}</option>
+      {/each}
+    </select>
+  </div>
+  {#each fieldsOf(op) as { name, label } (name)}
+    <div>
+      <label for="{id}-{name}">{label}</label>
+      <input
+        id="{id}-{name}"
+        bind:value={texts[name]}
+        {disabled}
+        autocapitalize="none"
+        autocomplete="off"
+      />
+    </div>
+  {/each}
+  {#if op === 'get'}
+    <div>
+      <label for="{id}-read">Served by</label>
+      <select id="{id}-read" bind:value={read} {disabled}>
+        {#each ways as way (way)}<option value={way}>{wayWords[way]}</option>{/each}
+      </select>
+    </div>
+  {/if}
+  <button class="primary" {disabled}>Send</button>
+</form>
+
+<style>
+  form {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(130px, 1fr));
+    gap: var(--s2);
+    align-items: end;
+  }
+</style>

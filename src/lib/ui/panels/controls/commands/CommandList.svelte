@@ -1,0 +1,152 @@
+<script lang="ts">
+  import type { Why as Reason } from '#protocols/shared/contract/events.ts';
+  import type { CommandLine } from '#ui/cluster/model/story/commands.ts';
+  import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import { getLookBack } from '#ui/cluster/time/context.ts';
+  import { latency } from '#ui/base/kit/words/durations.ts';
+  import Explained from '#ui/base/kit/glossary/Explained.svelte';
+  import Why from '#ui/base/kit/glossary/Why.svelte';
+
+  /** The result of each command, newest first. A command without an answer is “unknown”, not failed. */
+  interface Props {
+    readonly commands: readonly CommandLine[];
+    /** The same commands today: in the past, those that waited have an outcome. */
+    readonly now: readonly CommandLine[];
+    readonly whyWaiting: Reason;
+  }
+  const { commands, now, whyWaiting }: Props = $props();
+  const lookBack = getLookBack();
+  const room = roomProtocol();
+  const shown = $derived([...commands].sort((a, b) => b.id - a.id).slice(0, 40));
+  function outcome({ id, state, outcome }: CommandLine): string {
+    const later = now.find((line) => line.id === id);
+    if (state !== 'waiting' || !later || later.state === 'waiting') return outcome;
+    const after = later.latencyMs === null ? '' : `, ${latency(later.latencyMs)} after it was sent`;
+    return `later ${later.state}${after}`;
+  }
+  const words = {
+    waiting: 'waiting',
+    done: 'done',
+    refused: 'refused',
+    unknown: 'unknown',
+  } as const;
+  const tones = {
+    waiting: 'soft',
+    done: 'tone-ok',
+    refused: 'tone-fail',
+    unknown: 'tone-unknown',
+  } as const;
+
+  let place: HTMLElement;
+  let list: HTMLElement | undefined = $state();
+
+  /** Scrolls just enough to show the place of the next result. */
+  export function showNewest() {
+    list?.scrollTo(0, 0);
+    place.scrollIntoView({ block: 'nearest' });
+  }
+</script>
+
+<div bind:this={place}>
+  {#if shown.length > 0}
+    <ol bind:this={list} aria-label="Commands, newest first">
+      {#each shown as command (command.id)}
+        <li class={command.state}>
+          <button
+            type="button"
+            title="Show when it was sent"
+            onclick={() => lookBack().show(command.moment)}
+          >
+            <code translate="no">{command.text}</code>
+          </button>
+          <span class="small state {tones[command.state]}">{words[command.state]}</span>
+          <span class="small outcome">
+            {outcome(command)}
+            {#if command.state === 'waiting'}<Why
+                about="“{command.text}” has no answer yet"
+                why={whyWaiting}
+              />{/if}
+          </span>
+          <span class="small soft number where">
+            {#if command.index !== null}{room.screen.terms.position(command.index)}{/if}
+            {#if command.latencyMs !== null}<b>{latency(command.latencyMs)}</b>{/if}
+          </span>
+          {#if command.served !== ''}<span class="small soft served">
+              <Explained text={command.served} />
+            </span>{/if}
+        </li>
+      {/each}
+    </ol>
+  {:else}<p class="small soft">The answer will appear here.</p>{/if}
+</div>
+
+<style>
+  div {
+    min-height: 52px;
+    scroll-margin-bottom: var(--covered);
+  }
+
+  ol {
+    max-height: 168px;
+    overflow: auto;
+    border-top: 1px solid var(--line);
+  }
+
+  li {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    gap: 0 var(--s2);
+    padding: 6px 2px;
+    border-bottom: 1px solid var(--line);
+  }
+
+  button {
+    justify-content: flex-start;
+    min-height: 0;
+    padding: 0;
+    text-align: left;
+    background: none;
+    border: 0;
+  }
+
+  button:hover {
+    text-decoration: underline;
+  }
+
+  code {
+    font-size: var(--t-s);
+    font-weight: var(--semibold);
+  }
+
+  .state {
+    font-weight: var(--bold);
+    text-align: right;
+  }
+
+  .served {
+    grid-column: 1 / -1;
+    font-size: var(--t-xs);
+  }
+
+  .waiting .state {
+    animation: breathe 1.4s ease-in-out infinite alternate;
+  }
+
+  .where {
+    display: flex;
+    gap: var(--s2);
+    justify-content: flex-end;
+    text-align: right;
+  }
+
+  b {
+    font-weight: var(--semibold);
+    color: var(--ink);
+  }
+
+  @keyframes breathe {
+    from {
+      color: var(--ink);
+    }
+  }
+</style>

@@ -1,0 +1,86 @@
+<script lang="ts">
+  import { lyingDisk, slowDisk } from '#protocols/shared/contract/disk-fault.ts';
+  import Choice from '#ui/base/kit/Choice.svelte';
+  import ConfirmButton from '#ui/base/kit/ConfirmButton.svelte';
+  import Explained from '#ui/base/kit/glossary/Explained.svelte';
+  import { writeTime } from '#ui/cluster/model/seat-words.ts';
+  import { diskForecast } from './disk-forecast.ts';
+  import type { ChoiceProps } from '../view.ts';
+
+  /** A slow, a lying or a wiped disk, with the forecast for the chosen one (DK1). */
+  const { view, seat, perform }: ChoiceProps = $props();
+  const kinds = ['Lying', 'Slow', 'Wiped'] as const;
+  const times = [200, 1_000, 5_000];
+
+  let kind = $state<(typeof kinds)[number]>('Lying');
+  let writeMs = $state(1_000);
+  const disk = $derived(kind === 'Slow' ? slowDisk(writeMs) : lyingDisk);
+  const refusal = $derived.by(() => {
+    if (kind === 'Wiped') return view.replica?.diskKeptBecause ?? null;
+    if (kind === 'Slow' || view.header.lies) return null;
+    return 'The facilitator does not allow lies, and a lying disk is one.';
+  });
+
+  function wipe() {
+    perform({ type: 'crash' });
+    perform({ type: 'restartWiped' });
+  }
+</script>
+
+<Choice
+  label="My disk is"
+  options={kinds}
+  chosen={kinds.indexOf(kind)}
+  onChoose={(i) => (kind = kinds[i] ?? kind)}
+/>
+<div class="chosen stack">
+  {#if kind === 'Slow'}
+    <Choice
+      label="Time for a write"
+      options={times.map(writeTime)}
+      chosen={times.indexOf(writeMs)}
+      onChoose={(i) => (writeMs = times[i] ?? writeMs)}
+    />
+  {/if}
+  <p class="small" role="status">
+    {#if refusal !== null}
+      {kind === 'Wiped' ? `This disk cannot be wiped. ${refusal}` : refusal}
+    {:else if kind === 'Wiped'}
+      Your replica stops, and loses its log and its key. With the old key, it could vote twice.
+      <strong>You come back as a newcomer, and watch until the next epoch.</strong>
+    {:else}
+      {@const { effect, outcome, isSafe } = diskForecast(disk, view, seat)}
+      <Explained text={effect} />
+      <strong class:tone-unknown={!isSafe}><Explained text={outcome} /></strong>
+    {/if}
+  </p>
+  {#if refusal === null && kind === 'Wiped'}
+    <ConfirmButton
+      label="Wipe the disk and come back"
+      confirm="Really wipe the disk?"
+      onConfirm={wipe}
+    />
+  {:else if refusal === null}
+    <button
+      class="primary"
+      type="button"
+      onclick={() => perform({ type: 'setDevice', device: { disk } })}
+    >
+      {kind === 'Slow' ? 'Make my disk slow' : 'Make my disk lie'}
+    </button>
+  {/if}
+</div>
+
+<style>
+  p {
+    line-height: 1.3;
+  }
+
+  /* The choice stands on the lower edge of a phone. With one height for all kinds, it does not move under the thumb. */
+  @media (--phone) {
+    .chosen {
+      min-height: 11.5rem;
+      align-content: space-between;
+    }
+  }
+</style>

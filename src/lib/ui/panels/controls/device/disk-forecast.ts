@@ -1,0 +1,86 @@
+/** What a slow or lying disk will do under a protocol. `tests/runtime/simulator/disks.test.ts` plays what these sentences claim. */
+import type { DiskFault } from '#protocols/shared/contract/disk-fault.ts';
+import { delayBoundOf, timingOf } from '#protocols/shared/contract/timing.ts';
+import { protocolNamed } from '#protocols/registry.ts';
+import { count } from '#ui/base/kit/words/amounts.ts';
+import { isAlive, isLeading, isUnheard, type SeatView } from '#ui/cluster/model/seat.ts';
+import { writeTime } from '#ui/cluster/model/seat-words.ts';
+import type { ControlsView } from '../view.ts';
+
+export interface DiskForecast {
+  /** What the replica will do, in a sentence or two. */
+  readonly effect: string;
+  /** What that means for the room, in one sentence. */
+  readonly outcome: string;
+  /** Whether the protocol's promises hold with this disk. */
+  readonly isSafe: boolean;
+}
+
+type Room = Pick<ControlsView, 'header' | 'seats' | 'forensics'>;
+
+/** For the disk of `seat`. */
+export function diskForecast(
+  fault: NonNullable<DiskFault>,
+  room: Room,
+  seat: SeatView,
+): DiskForecast {
+  const { protocol, switches: on } = room.header;
+  const { switches } = protocolNamed(protocol);
+  if (switches.some(({ name, isDiskless }) => isDiskless && on.includes(name))) {
+    const effect = 'In this epoch, replicas keep their logs in memory only.';
+    return { effect, outcome: 'No command waits for a disk, or relies on one.', isSafe: true };
+  }
+  return fault.type === 'slow'
+    ? slowForecast(fault.writeMs, room, seat)
+    : lyingForecast(room, seat);
+}
+
+function slowForecast(writeMs: number, { header, seats }: Room, seat: SeatView): DiskForecast {
+  const protocol = protocolNamed(header.protocol);
+  const timing = timingOf(header.profile);
+  const time = writeTime(writeMs);
+  const effect = `Your replica waits ${time} for each write, and does nothing else meanwhile.`;
+  const safe = (outcome: string): DiskForecast => ({ effect, outcome, isSafe: true });
+  if (protocol.timing === 'synchronous') {
+    if (writeMs + timing.flightTicks < delayBoundOf(timing)) return safe('That is still in time.');
+    const outcome = 'This protocol needs every message in time: you count as faulty.';
+    return { effect, outcome, isSafe: false };
+  }
+  const quorum = protocol.quorum(header.voters, header.switches);
+  const fast = seats.filter((other) => other.id !== seat.id && votesAtOnce(other)).length;
+  const tally = `${count(fast, 'other fast disk')}, ${quorum} needed`;
+  if (fast < quorum) {
+    // A vote may wait behind two writes. If they outlast the timeout, no change of leader ends.
+    const mayStop = 2 * writeMs >= timing.electionTicksMin && protocol.timing !== 'asynchronous';
+    const result = `decisions wait for a slow disk${mayStop ? ', and the room may stop' : ''}`;
+    return safe(`${tally}: ${result}.`);
+  }
+  if (protocol.isUnordered) return safe(`${tally}: the others answer their clients without you.`);
+  if (!isLeading(seat) || protocol.instances) {
+    return safe(`${tally}: the others can decide without you.`);
+  }
+  return safe(
+    writeMs < timing.electionTicksMin
+      ? 'While you lead, commands wait for your disk.'
+      : 'While you lead, commands wait for your disk, and the others may replace you.',
+  );
+}
+
+const votesAtOnce = (seat: SeatView): boolean =>
+  seat.membership === 'voter' && (isAlive(seat) || isUnheard(seat)) && seat.disk?.type !== 'slow';
+
+function lyingForecast({ header, forensics }: Room, seat: SeatView): DiskForecast {
+  const { signed, isUnordered } = protocolNamed(header.protocol);
+  const { f = 0, declared = [] } = forensics?.budget ?? {};
+  const faulty = declared.filter(({ id }) => id !== seat.id).length + 1;
+  const loss = 'It says “written”, and keeps the write in memory. A crash loses it';
+  const effect = signed ? `${loss}, and you may contradict what you signed.` : `${loss}.`;
+  if (faulty <= f) {
+    const outcome = `You then count as a liar: ${faulty} of f = ${f}. The others stay safe.`;
+    return { effect, outcome, isSafe: true };
+  }
+  const why =
+    f === 0 ? 'This cluster trusts every disk' : `That makes ${faulty} liars, and f = ${f}`;
+  const lost = isUnordered ? 'an answered write' : 'a decided value';
+  return { effect, outcome: `${why}: ${lost} may be lost.`, isSafe: false };
+}

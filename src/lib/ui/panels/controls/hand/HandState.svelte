@@ -1,0 +1,54 @@
+<script lang="ts">
+  import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+  import { eraColour } from '#ui/base/kit/colours.ts';
+  import { batchText } from '#ui/cluster/model/batch-text.ts';
+  import type { SeatView } from '#ui/cluster/model/seat.ts';
+  import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import { reach } from '#ui/cluster/model/seat-words.ts';
+
+  /** What a step by hand may change in this tab's replica: the end of its log, and its vote. */
+  interface Props {
+    readonly summary: ReplicaSummary;
+    readonly seats: readonly SeatView[];
+  }
+  const { summary, seats }: Props = $props();
+  const room = roomProtocol();
+  const words = $derived(room.screen.terms);
+  const vote = $derived(seats.find(({ id }) => id === summary.votedFor)?.name ?? 'still free');
+</script>
+
+<p class="small soft number">
+  {#each summary.log.slice(-4) as { index, term, batch } (index)}
+    <b
+      class:open={index > summary.commitIndex}
+      style:background={eraColour(term, words.firstEra)}
+      title={batchText(batch)}
+      aria-hidden="true"
+    >
+      {words.eraMark(term)}
+    </b>
+  {/each}
+  {reach(summary, words)}
+</p>
+{#if words.votedFor !== null}
+  <p class="small soft number">Vote in {words.era} {summary.term}: <strong>{vote}</strong></p>
+{/if}
+
+<style>
+  p {
+    margin-top: var(--s1);
+  }
+
+  b {
+    display: inline-block;
+    margin-right: 3px;
+    padding: 0 6px;
+    color: var(--on-term);
+    border: 1px solid var(--ink);
+    border-radius: 4px;
+  }
+
+  .open {
+    border-style: dashed;
+  }
+</style>

@@ -1,0 +1,104 @@
+<script lang="ts">
+  import type { SeatView } from '#ui/cluster/model/seat.ts';
+  import type { HandStep } from '#runtime/tab/replica/waiting.ts';
+  import { count } from '#ui/base/kit/words/amounts.ts';
+  import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import HandState from './HandState.svelte';
+  import WaitingList from './WaitingList.svelte';
+  import type { WaitingView } from './waiting.ts';
+
+  /** In a frozen room: this tab's replica, and the steps that its person can take next. */
+  interface Props {
+    readonly waiting: WaitingView<HandStep>;
+    readonly seats: readonly SeatView[];
+    readonly onStep: (step: HandStep) => void;
+  }
+  const { waiting, seats, onStep }: Props = $props();
+  const room = roomProtocol();
+  const seat = $derived(seats.find(({ mine }) => mine));
+  const name = $derived(seat?.bot ? seat.name : 'you');
+  const ids = $derived(waiting.messages.map(({ id }) => id));
+  let list = $state<HTMLElement>();
+
+  function perform(step: HandStep) {
+    // The pressed button may disappear. So the list takes the focus, and Tab goes to the next button.
+    list?.focus({ preventScroll: true });
+    onStep(step);
+  }
+</script>
+
+<section aria-label="Waiting for you">
+  <header>
+    <h2>Waiting for {name}</h2>
+    <p class="small soft number" role="status">
+      {count(waiting.total, 'message')}, {count(waiting.timers.length, 'timer')}
+    </p>
+  </header>
+  {#if seat?.summary}<HandState summary={seat.summary} {seats} />{/if}
+  <div class="list stack tight" bind:this={list} tabindex="-1">
+    <WaitingList {waiting} {name} isUnfolded onStep={perform}>
+      {#if ids.length === 0}
+        <p class="none small soft">
+          {#if !seat}
+            You have no seat{room.screen.instances ? '' : ', but you can send a command'}.
+          {:else if seat.condition !== 'frozen'}
+            Your replica does not run.
+          {:else}
+            No message waits. {room.screen.instances ? 'Look' : 'Send a command, or look'} at the ring:
+            a number at a replica counts its waiting messages.
+          {/if}
+        </p>
+      {:else if ids.length > 1}
+        <p class="row spread small">
+          <span class="soft">You choose the order. No step can be undone.</span>
+          <button type="button" onclick={() => perform({ type: 'deliver', ids })}>
+            Deliver all {ids.length}
+          </button>
+        </p>
+      {/if}
+      {#if waiting.timers.length > 0}
+        <h3 class="small">Timers <span class="soft">press one, and it expires</span></h3>
+      {/if}
+    </WaitingList>
+  </div>
+</section>
+
+<style>
+  section {
+    padding: var(--s3);
+  }
+
+  header {
+    display: flex;
+    align-items: baseline;
+    justify-content: space-between;
+  }
+
+  h2 {
+    font-size: var(--t-m);
+  }
+
+  h3 {
+    margin-top: var(--s2);
+  }
+
+  h3 span {
+    font-weight: var(--regular);
+  }
+
+  .list {
+    margin-top: var(--s2);
+    outline: none;
+  }
+
+  .none {
+    padding: var(--s3);
+    border: 1px dashed var(--line-strong);
+    border-radius: var(--radius-l);
+  }
+
+  button {
+    flex: none;
+    padding-inline: var(--s2);
+  }
+</style>

@@ -1,0 +1,40 @@
+/**
+ * The controls of one replica, in a room and in a simulated cluster: its buttons, its links' faults, its client's
+ * commands, and the steps by hand. This file says what they show; `#runtime/controls/actions.ts` says what they do.
+ */
+import type { ReplicaAction } from '#runtime/controls/actions.ts';
+import type { LinkFault } from '#runtime/controls/link-fault.ts';
+import type { ForensicsView } from '#ui/cluster/lies/forensics.ts';
+import type { SeatView } from '#ui/cluster/model/seat.ts';
+import type { CommandLine } from '#ui/cluster/model/story/commands.ts';
+import type { RoomHeader } from '#ui/cluster/status/header.ts';
+import type { ReplicaView } from './buttons.ts';
+import type { LeadershipMember } from './leadership.ts';
+
+export interface ControlsView {
+  readonly header: Pick<
+    RoomHeader,
+    'epoch' | 'protocol' | 'switches' | 'ways' | 'voters' | 'unseatedBecause' | 'profile' | 'lies'
+  >;
+  readonly seats: readonly SeatView[];
+  readonly commands: readonly CommandLine[];
+  /** The buttons of this tab's replica; `null` without a seat. */
+  readonly replica: ReplicaView | null;
+  /** What the leader's person can do with the members; `null` on other screens. */
+  readonly leadership: readonly LeadershipMember[] | null;
+  /** A sentence on the last request of this tab to its leading replica; empty if there was none. */
+  readonly asked: string;
+  /** The faults of this tab's own links. */
+  readonly faults: readonly LinkFault[];
+  /** Declared and proved lies; `null` before the first epoch. */
+  readonly forensics: ForensicsView | null;
+}
+
+/** What the choice behind Clock or Disk gets. */
+export interface ChoiceProps {
+  readonly view: ControlsView;
+  /** This tab's seat, with its settings. */
+  readonly seat: SeatView;
+  /** Performs the action, and closes the choice. */
+  readonly perform: (action: ReplicaAction) => void;
+}

@@ -1,0 +1,54 @@
+<script lang="ts">
+  import {
+    timingOf,
+    type PaceChoice,
+    type ProfileName,
+  } from '#protocols/shared/contract/timing.ts';
+  import type { RoomProtocolName } from '#protocols/registry.ts';
+  import { screenOf } from '#ui/cluster/protocols/registry.ts';
+  import RadioCards from '#ui/base/kit/RadioCards.svelte';
+
+  /** Chooses the pace of a cluster. Each choice says what it is good for. */
+  interface Props {
+    readonly protocol: RoomProtocolName;
+    readonly chosen: PaceChoice;
+    readonly onChoose: (pace: PaceChoice) => void;
+    /** The pace measured between the devices; `null` if nothing was measured. */
+    readonly measured?: PaceChoice | null;
+    /** For guests: shows only what was chosen. */
+    readonly fixed?: boolean;
+  }
+  const { protocol, chosen, onChoose, measured = null, fixed = false }: Props = $props();
+
+  const profiles: readonly { name: ProfileName; title: string; why: string }[] = [
+    { name: 'lecture', title: 'Lecture', why: 'Slow enough to follow every message.' },
+    { name: 'wifi', title: 'Wi-Fi', why: 'For phones in a room; still easy to watch.' },
+    { name: 'fast', title: 'Fast', why: 'As fast as the links allow.' },
+  ];
+  // A chosen measurement does not change afterwards, because the room agreed on it.
+  const trip = $derived(typeof chosen === 'string' ? measured : chosen);
+  const choices = $derived(
+    trip === null || typeof trip === 'string'
+      ? profiles
+      : [
+          ...profiles,
+          {
+            name: 'measured' as const,
+            title: 'Measured',
+            why: `Fits these devices. Based on their slowest round trip, ${trip.tripMs} ms, and the time to write to disk.`,
+          },
+        ],
+  );
+</script>
+
+<RadioCards
+  legend="Pace"
+  {choices}
+  chosen={typeof chosen === 'string' ? chosen : 'measured'}
+  onChoose={(name) => onChoose(name === 'measured' ? (trip ?? chosen) : name)}
+  {fixed}
+>
+  {#snippet detail()}
+    <span class="soft number">{screenOf(protocol).terms.pace(timingOf(chosen))}</span>
+  {/snippet}
+</RadioCards>

@@ -1,0 +1,62 @@
+<script lang="ts" generics="Name extends RoomProtocolName">
+  import { type Family, type RoomProtocolName, protocolNamed } from '#protocols/registry.ts';
+  import { screenOf } from '#ui/cluster/protocols/registry.ts';
+  import FamilyChoice from '#ui/base/kit/FamilyChoice.svelte';
+  import Fold from '#ui/base/kit/Fold.svelte';
+  import RadioCards from '#ui/base/kit/RadioCards.svelte';
+  import SizeFigures from './SizeFigures.svelte';
+  import SwitchPicker from './SwitchPicker.svelte';
+  import { shortList } from '#ui/base/kit/words/names.ts';
+
+  /** Chooses the protocol, and its form and options behind one line. Shows how many faults these seats tolerate. */
+  interface Props {
+    /** What can be chosen here. */
+    readonly families: readonly Family<Name>[];
+    readonly chosen: Name;
+    /** How many seats the cluster will have. */
+    readonly seats: number;
+    readonly onChoose: (protocol: Name) => void;
+    /** The names of the options that are on. */
+    readonly switches: readonly string[];
+    readonly onTurn: (name: string, on: boolean) => void;
+    /** For guests: shows only what was chosen. */
+    readonly fixed?: boolean;
+  }
+  const { families, chosen, seats, onChoose, switches, onTurn, fixed = false }: Props = $props();
+
+  const { title, promise, forms } = $derived(
+    families.find(({ forms }) => forms.some(({ name }) => name === chosen)) as Family<Name>,
+  );
+  const { switches: offered, isDealt } = $derived(protocolNamed(chosen));
+  const form = $derived(forms.length > 1 ? forms.find(({ name }) => name === chosen) : undefined);
+  const on = $derived(offered.filter(({ name }) => switches.includes(name)));
+  const details = $derived(
+    on.length === 0
+      ? 'no options'
+      : shortList(
+          on.map(({ title }) => title),
+          9,
+        ),
+  );
+</script>
+
+<fieldset class="cards">
+  <legend>Protocol</legend>
+  {#if !fixed}<FamilyChoice {families} chosen={forms[0].name} {onChoose} />{/if}
+  <p class="small"><strong>{title}:</strong> {promise}</p>
+  {#if isDealt}
+    <p class="small soft">
+      The tab that starts the epoch deals the keys, encrypted to each seat, and forgets them. If it
+      kept them, it could know all coins and read whatever is encrypted with these keys.
+    </p>
+  {/if}
+</fieldset>
+{#if form || (fixed ? on : offered).length > 0}
+  <Fold title="Details" chosen="{form ? `${form.title}, ` : ''}{details}.">
+    {#if form}
+      <RadioCards legend="Which {title}" choices={forms} {chosen} {onChoose} {fixed} />
+    {/if}
+    <SwitchPicker protocol={chosen} chosen={switches} {onTurn} {fixed} />
+  </Fold>
+{/if}
+{#if seats > 0}<SizeFigures size={screenOf(chosen).terms.size(seats, switches)} />{/if}

@@ -1,0 +1,61 @@
+<script lang="ts" module>
+  import type { EpochChoice } from './choice.ts';
+
+  export type Rules<Name> = { protocol: Name } & {
+    -readonly [Key in 'profile' | 'bug' | 'switches']: EpochChoice[Key];
+  };
+</script>
+
+<script lang="ts" generics="Name extends RoomProtocolName">
+  import { withSwitch } from '#protocols/shared/contract/switches.ts';
+  import {
+    isBuiltIn,
+    protocolNamed,
+    type Family,
+    type RoomProtocolName,
+  } from '#protocols/registry.ts';
+  import LabPicker from './LabPicker.svelte';
+  import ProfilePicker from './ProfilePicker.svelte';
+  import ProtocolPicker from './ProtocolPicker.svelte';
+
+  /** Chooses the protocol, the pace and the planted bug of a next epoch with so many `seats`. */
+  interface Props {
+    rules: Rules<Name>;
+    readonly families: readonly Family<Name>[];
+    readonly seats: number;
+  }
+  let { rules = $bindable(), families, seats }: Props = $props();
+  const offered = $derived(protocolNamed(rules.protocol).switches);
+</script>
+
+<ProtocolPicker
+  {families}
+  chosen={rules.protocol}
+  {seats}
+  onChoose={(protocol) => {
+    rules.protocol = protocol;
+    rules.bug = null;
+    rules.switches = [];
+  }}
+  switches={rules.switches}
+  onTurn={(name, on) => (rules.switches = withSwitch(rules.switches, name, on, offered))}
+/>
+
+<ProfilePicker
+  protocol={rules.protocol}
+  chosen={rules.profile}
+  onChoose={(profile) => (rules.profile = profile)}
+/>
+
+{#key rules.protocol}
+  {#if isBuiltIn(rules.protocol)}
+    <LabPicker
+      protocol={rules.protocol}
+      chosen={rules.bug}
+      onChoose={(bug, needs) => {
+        rules.bug = bug;
+        rules.switches = [...new Set([...rules.switches, ...needs])];
+      }}
+    />
+  {/if}
+{/key}

@@ -1,0 +1,89 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { SeatGift } from '#ui/panels/bots/bots.ts';
+  import type { HallStatus } from '#ui/cluster/status/hall.ts';
+  import type { RoomHeader } from '#ui/cluster/status/header.ts';
+  import type { LobbyMember } from '#ui/cluster/model/members.ts';
+  import type { SeatView } from '#ui/cluster/model/seat.ts';
+  import type { Orders } from './orders.ts';
+  import EpochSheet from '#ui/panels/epoch/EpochSheet.svelte';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import Menu from '#ui/base/kit/Menu.svelte';
+  import Partition from '#ui/panels/controls/Partition.svelte';
+  import SeatGifts from '#ui/panels/bots/SeatGifts.svelte';
+  import FreezeButton from './FreezeButton.svelte';
+  import HallSwitch from './HallSwitch.svelte';
+
+  /** The tools that only a facilitator has: *Freeze*, and the other orders under *Room*. */
+  interface Props {
+    readonly header: RoomHeader;
+    readonly members: readonly LobbyMember[];
+    /** The voters of the running epoch. */
+    readonly seats: readonly SeatView[];
+    readonly gifts: readonly SeatGift[];
+    readonly hall: HallStatus;
+    readonly actions: Orders;
+    /** More buttons for the menu. */
+    readonly children?: Snippet | undefined;
+  }
+  const { header, members, seats, gifts, hall, actions, children }: Props = $props();
+  const { isByHand } = $derived(header.facilitation);
+  let planning = $state(false);
+</script>
+
+<FreezeButton isFrozen={header.frozen} onFreeze={actions.freeze} />
+
+<Menu label="Room" icon="sliders" waiting={gifts.length}>
+  {#if gifts.length > 0}<SeatGifts {gifts} onGive={actions.giveSeat} />{/if}
+  {#if header.frozen}
+    <button
+      type="button"
+      title="Everybody lets the messages and timers of their own replica happen, one by one"
+      onclick={() => (isByHand ? actions.freeze(true) : actions.playByHand())}
+    >
+      <Icon name={isByHand ? 'snow' : 'groups'} />
+      {isByHand ? 'Take time back' : 'Hand time to the people'}
+    </button>
+  {/if}
+  {@render children?.()}
+  <button type="button" aria-haspopup="dialog" onclick={() => (planning = true)}>
+    <Icon name="epoch" />New epoch
+  </button>
+  <Partition {seats} quorum={header.quorum} onCut={actions.partition} />
+  <button type="button" onclick={actions.healAll}>
+    <Icon name="heal" />Heal all links, clocks and disks
+  </button>
+  <button type="button" onclick={() => actions.allowLies(!header.lies)}>
+    <Icon name="mask" />{header.lies ? 'Forbid lies' : 'Allow lies'}
+  </button>
+  <button
+    type="button"
+    title={header.recorded
+      ? 'All tabs delete what they have recorded'
+      : 'Each replica is recorded from its next start'}
+    onclick={() => actions.record(!header.recorded)}
+  >
+    <Icon name="record" />{header.recorded ? 'Stop recording' : 'Record again'}
+  </button>
+  {#if !header.group}<div class="hall"><HallSwitch {hall} onSet={actions.setHall} /></div>{/if}
+</Menu>
+
+{#if planning}
+  <EpochSheet
+    {header}
+    {members}
+    {seats}
+    onClose={() => (planning = false)}
+    onPlan={(plan) => {
+      planning = false;
+      actions.newEpoch(plan);
+    }}
+  />
+{/if}
+
+<style>
+  .hall {
+    padding: 0 var(--s2) var(--s1);
+    border-top: 1px solid var(--line);
+  }
+</style>

@@ -1,0 +1,33 @@
+<script lang="ts">
+  import Icon from '#ui/base/kit/Icon.svelte';
+
+  /** Stops every clock of the room, and lets them run again. */
+  interface Props {
+    readonly isFrozen: boolean;
+    readonly onFreeze: (isFrozen: boolean) => void;
+  }
+  const { isFrozen, onFreeze }: Props = $props();
+</script>
+
+<button
+  class="tool"
+  class:frozen={isFrozen}
+  type="button"
+  aria-keyshortcuts="f"
+  title="A freeze stops every clock at once, so that you can explain what is on the screen (f)"
+  onclick={() => onFreeze(!isFrozen)}
+>
+  <Icon name={isFrozen ? 'play' : 'snow'} />{isFrozen ? 'Unfreeze' : 'Freeze'}
+</button>
+
+<style>
+  /* Both words fit, so that its neighbours keep their places. */
+  button {
+    min-width: 5.4em;
+  }
+
+  .frozen {
+    color: var(--surface);
+    background: var(--ok);
+  }
+</style>

@@ -1,0 +1,36 @@
+<script lang="ts">
+  import type { HallStatus } from '#ui/cluster/status/hall.ts';
+
+  /** Opens and closes the hall, and says what that does. */
+  interface Props {
+    readonly hall: HallStatus;
+    readonly onSet: (isOpen: boolean) => void;
+  }
+  const { hall, onSet }: Props = $props();
+  const id = $props.id();
+</script>
+
+<div>
+  <label class="checkable">
+    <input
+      type="checkbox"
+      checked={hall.isOpen}
+      disabled={hall.fixedBecause !== null}
+      aria-describedby={id}
+      onchange={() => onSet(!hall.isOpen)}
+    />
+    <strong>Open a hall for hundreds</strong>
+  </label>
+  <p {id} class="small soft">
+    {hall.fixedBecause ??
+      'People without a seat vote, watch and raise a hand, and need no links to the others. The hall opens by itself when the room is full.'}
+  </p>
+</div>
+
+<style>
+  strong {
+    font-size: var(--t-m);
+    font-weight: var(--semibold);
+    color: var(--ink);
+  }
+</style>

@@ -1,0 +1,161 @@
+/**
+ * What a facilitator can order, from any screen: the lobby, the dock of a running room, *People* and lessons all press
+ * these buttons. Most orders become a new charter (room/charter). Errors are shown as sentences.
+ */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { PaceChoice } from '#protocols/shared/contract/timing.ts';
+import type { RoomProtocolName } from '#protocols/registry.ts';
+import type { Door } from '#signaling/rules/authority.ts';
+import type { PrinterGuard, PrinterSwitches } from '#features/printer/device/messages.ts';
+import type { Sides } from '#runtime/room/charter/charter.ts';
+import type { Facilitator } from '#runtime/room/charter/facilitator.ts';
+import { bringAndLink } from '#runtime/room/entry/hall-moves.ts';
+import type { Visit } from '#runtime/room/entry/room-entry.ts';
+import type { Drawn } from '#runtime/room/epoch/split.ts';
+import { giveSeat, type SeatGift } from '#ui/panels/bots/bots.ts';
+import { hallStatusOf } from '#ui/cluster/status/hall.ts';
+import { type Moderating, moderatingOf } from './moderating.ts';
+import { plannedVoters, reseat, type Seating, seatingOf } from './seating.ts';
+import { type EpochChoice, firstChoice, firstGuests } from '#ui/panels/epoch/choice.ts';
+
+/** What the person at a screen may ask of the room. Each resolves when the order is written; what fails is said. */
+export interface Orders extends Moderating, Seating {
+  chooseProtocol(protocol: RoomProtocolName): Promise<void>;
+  /** One of the protocol's switches, by its name. */
+  turnSwitch(name: string, on: boolean): Promise<void>;
+  chooseProfile(profile: PaceChoice): Promise<void>;
+  /** Starts the first epoch with everybody who wants a seat, up to the protocol's maximum. A hall fills it up. */
+  start(): Promise<void>;
+  /** An epoch that carries the state may still wait when this resolves: see `RoomHeader.nextEpoch`. */
+  newEpoch(plan: EpochChoice): Promise<void>;
+  /** Sends everybody drawn to the room of its group. */
+  split(groups: readonly (readonly Drawn[])[]): Promise<void>;
+  /** Splits the room into two banks; at least four people. */
+  openBanks: Facilitator['openBanks'];
+  /** Calls the groups back to this room. */
+  callBack(): Promise<void>;
+  freeze(frozen: boolean): Promise<void>;
+  /** Everybody takes the steps of their own replica, until the next `freeze`. */
+  playByHand(): Promise<void>;
+  /** Cuts all links between the two sides. */
+  partition(sides: Sides): Promise<void>;
+  healAll(): Promise<void>;
+  /** Puts a new printer into this tab, in the place of any other. */
+  openPrinter(guard: PrinterGuard): Promise<void>;
+  switchPrinter(change: Partial<PrinterSwitches>): Promise<void>;
+  closePrinter(): Promise<void>;
+  setEntry(entry: Door['entry']): Promise<void>;
+  /** Approves guests who wait, or undoes their removal. */
+  admit(guests: readonly MemberId[]): Promise<void>;
+  /** Removes many guests. Newcomers then need approval. */
+  removeAll(guests: readonly MemberId[]): Promise<void>;
+  /** Whether people may have their own replicas lie. */
+  allowLies(allowed: boolean): Promise<void>;
+  /** Whether the room is recorded. */
+  record(recorded: boolean): Promise<void>;
+  remove(member: MemberId): Promise<void>;
+  /** So many more bots live in this tab. */
+  addBots(more: number): Promise<void>;
+  /** A person gets the seat of a bot, which leaves. */
+  giveSeat(gift: SeatGift): Promise<void>;
+  /** Founder only: makes a member a deputy. */
+  delegate(member: MemberId): Promise<void>;
+  /** Founder only: makes a deputy a guest again. */
+  withdraw(deputy: MemberId): Promise<void>;
+  /** Founder only: shows a code for a second device; makes the device that sent it a deputy. */
+  offerPairing(): void;
+  confirmPairing(): Promise<void>;
+  /** On the second device: sends that code. */
+  askPairing(code: string): void;
+  /** Gives up, on either device. */
+  endPairing(): void;
+}
+
+/** @param say shows a sentence to the person; an empty one clears it. */
+export function ordersOf(visit: Visit, say: (problem: string) => void): Orders {
+  const { facilitator, door, session } = visit;
+  const { pairing } = session.gossip;
+
+  /** The choices of the lobby that are still being written. A start must not overtake them. */
+  let choices: Promise<unknown> = Promise.resolve();
+  const beforeStart = <T>(choice: Promise<T>): Promise<T> => {
+    choices = Promise.allSettled([choices, choice]);
+    return choice;
+  };
+
+  const newEpoch = async (choice: EpochChoice): Promise<void> => {
+    say('');
+    const outcome = await facilitator.epochs.order(choice);
+    if (!outcome.ok) say(outcome.error);
+  };
+
+  return {
+    ...moderatingOf(visit),
+    ...seatingOf(visit),
+    ...printingOf(visit),
+    newEpoch,
+    chooseProtocol: (protocol) => beforeStart(facilitator.setProtocol(protocol)),
+    turnSwitch: (name, on) => beforeStart(facilitator.turnSwitch(name, on)),
+    chooseProfile: (profile) => beforeStart(facilitator.setProfile(profile)),
+    split: (groups) => facilitator.split(groups),
+    openBanks: (owners, plan) => facilitator.openBanks(owners, plan),
+    callBack: () => facilitator.callBack(),
+    freeze: (frozen) => facilitator.freeze(frozen),
+    playByHand: () => facilitator.playByHand(),
+    partition: (sides) => facilitator.partition(sides),
+    healAll: () => facilitator.healAll(),
+    setEntry: (entry) => door.setEntry(entry),
+    admit: (guests) => door.admit(guests),
+    removeAll: (guests) => door.removeAll(guests),
+    allowLies: (allowed) => facilitator.allowLies(allowed),
+    record: (recorded) => facilitator.record(recorded),
+    delegate: (member) => facilitator.delegate(member),
+    withdraw: (deputy) => facilitator.withdraw(deputy),
+    offerPairing: () => pairing.offer(),
+    confirmPairing: () => pairing.confirm(),
+    askPairing: (code) => pairing.ask(code),
+    endPairing: () => pairing.end(),
+    async start() {
+      await choices;
+      const guests = firstGuests(session, hallStatusOf(visit));
+      if (guests.length > 0) await bringAndLink(visit, guests);
+      await newEpoch(firstChoice(session));
+    },
+    async remove(member) {
+      if (!(await visit.bots.remove(member))) await door.remove(member);
+    },
+    async addBots(more) {
+      say((await beforeStart(visit.bots.add(more))) ?? '');
+    },
+    async giveSeat({ person, bot, by }) {
+      const { run } = session;
+      if (!run) return;
+      const change = { person: person.id, bot: bot.id };
+      const leader = visit.bots.sessions.find(({ id }) => id === by);
+      // An epoch that waits has its own roster, and would undo a change of this one.
+      if (leader && !session.charter?.next) {
+        const operation = giveSeat(run.membership, change);
+        return leader.controls.perform({ type: 'operate', operation });
+      }
+      const voters = plannedVoters(session).map((id) => (id === bot.id ? person.id : id));
+      say(await reseat(visit, [...new Set(voters)]));
+    },
+  };
+}
+
+function printingOf({
+  facilitator,
+  session,
+}: Visit): Pick<Orders, 'openPrinter' | 'switchPrinter' | 'closePrinter'> {
+  return {
+    openPrinter: (guard) =>
+      facilitator.setPrinter({
+        tab: session.id,
+        id: session.options.clock.wallClock(),
+        guard,
+        waitsAtRandom: true,
+      }),
+    switchPrinter: (change) => facilitator.switchPrinter(change),
+    closePrinter: () => facilitator.setPrinter(null),
+  };
+}

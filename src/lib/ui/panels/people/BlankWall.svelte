@@ -1,0 +1,47 @@
+<script lang="ts">
+  import Wordmark from '#ui/base/kit/Wordmark.svelte';
+  import PeopleButton from './PeopleButton.svelte';
+
+  /** What a big screen shows while the wall is blank: nothing that a guest wrote. */
+  interface Props {
+    /** `null` on the screens of guests. */
+    readonly onShow: (() => void) | null;
+  }
+  const { onShow }: Props = $props();
+</script>
+
+<main>
+  <div class="middle">
+    <Wordmark />
+    <h1>We will be back in a moment</h1>
+    <p class="soft">The room goes on.</p>
+  </div>
+  {#if onShow}
+    <div class="row">
+      <PeopleButton />
+      <button class="quiet" type="button" onclick={onShow}>Show the wall</button>
+    </div>
+  {/if}
+</main>
+
+<style>
+  main {
+    display: grid;
+    grid-template-rows: 1fr auto;
+    min-height: 100dvh;
+    padding: var(--s2) var(--s4);
+  }
+
+  .middle {
+    display: grid;
+    gap: 0.6em;
+    place-content: center;
+    justify-items: center;
+    font-size: clamp(1.1rem, 2vw, 2rem);
+    text-align: center;
+  }
+
+  h1 {
+    font-size: 1.8em;
+  }
+</style>

@@ -1,0 +1,42 @@
+<script lang="ts">
+  import type { PairingView } from '#ui/cluster/status/facilitation.ts';
+  import Sheet from '#ui/base/kit/Sheet.svelte';
+
+  /** On a device that has sent the founder's code: the number to compare, or why there is none. */
+  interface Props {
+    readonly pairing: PairingView;
+    readonly onClose: () => void;
+  }
+  const { pairing, onClose }: Props = $props();
+
+  const sentences: Partial<Record<PairingView['step'], string>> = {
+    asking: 'Asking the first device…',
+    comparing: 'If the first device shows the same number, confirm it there.',
+    refused:
+      'This device was not accepted: the code is wrong, too old or already used, or the request was refused. ' +
+      'If the first device shows a number, press “No” there. Then ask for a new code.',
+    unanswered:
+      'The first device did not answer. Check that it is in the room, and ask for a new code.',
+  };
+  const sentence = $derived(sentences[pairing.step]);
+</script>
+
+{#if sentence}
+  <Sheet title="Second device" {onClose}>
+    <div class="stack loose" role="status">
+      {#if pairing.step === 'comparing'}<p class="large mono" data-device-number>
+          {pairing.number}
+        </p>{/if}
+      <p>{sentence}</p>
+    </div>
+  </Sheet>
+{/if}
+
+<style>
+  .large {
+    font-size: var(--t-2xl);
+    font-weight: var(--bold);
+    letter-spacing: 0.08em;
+    text-align: center;
+  }
+</style>

@@ -1,0 +1,113 @@
+<script lang="ts">
+  import type { Door } from '#signaling/rules/authority.ts';
+  import type { DoorGuest, DoorView } from './door.ts';
+  import type { Orders } from '#ui/panels/facilitator/orders.ts';
+  import { count } from '#ui/base/kit/words/amounts.ts';
+  import Choice from '#ui/base/kit/Choice.svelte';
+  import { covered } from './people.ts';
+  import WaitingGuests from './WaitingGuests.svelte';
+
+  /** Who may enter, who waits, and the removal of many at once. */
+  interface Props {
+    readonly door: DoorView;
+    readonly inHall: readonly DoorGuest[];
+    readonly actions: Pick<Orders, 'setEntry' | 'admit' | 'remove' | 'removeAll'>;
+    /** Whether the hall must not read names. */
+    readonly isCovered: boolean;
+  }
+  const { door, inHall, actions, isCovered }: Props = $props();
+
+  /** Earliest first. Somebody who was on both sides counts with the first arrival. */
+  const guests = $derived.by(() => {
+    const all = [...door.guests, ...inHall].sort((a, b) => a.since - b.since);
+    const firsts = new Map(all.toReversed().map((guest) => [guest.id, guest]));
+    return all.filter((guest) => firsts.get(guest.id) === guest);
+  });
+
+  const entries = [
+    { entry: 'open', title: 'Open', why: 'Anybody with the code or the link can enter.' },
+    { entry: 'approval', title: 'Approve each', why: 'Newcomers wait until you let them in.' },
+    {
+      entry: 'locked',
+      title: 'Locked',
+      why: 'Only the people on your list can enter, also the absent ones. Remove those whom you do not know.',
+    },
+  ] as const satisfies readonly { entry: Door['entry']; title: string; why: string }[];
+  const chosen = $derived(entries.findIndex(({ entry }) => entry === door.entry));
+
+  /** The id of the last guest who stays; `none`: no guest stays; empty: nothing is chosen. */
+  let last = $state('');
+  const later = $derived.by(() => {
+    const index = guests.findIndex(({ id }) => id === last);
+    return index >= 0 || last === 'none' ? guests.slice(index + 1).map(({ id }) => id) : [];
+  });
+  const time = new Intl.DateTimeFormat(undefined, { timeStyle: 'medium' });
+
+  function removeLater(event: SubmitEvent): void {
+    event.preventDefault();
+    void actions.removeAll(later);
+    last = '';
+  }
+</script>
+
+<section class="stack" aria-labelledby="people-door">
+  <h3 id="people-door">Who can enter</h3>
+  <Choice
+    label="Who can enter"
+    options={entries.map(({ title }) => title)}
+    {chosen}
+    onChoose={(index) => actions.setEntry(entries[index]?.entry ?? door.entry)}
+  />
+  <p class="small soft">{entries[chosen]?.why}</p>
+  {#if door.isRemovedFull}
+    <p class="small" role="status">
+      The list of removed people is full, so the room forgets the earliest. They can come back while
+      the room is open.
+    </p>
+  {/if}
+
+  {#if door.waiting.length > 0}
+    <WaitingGuests guests={door.waiting} {actions} {isCovered} />
+  {/if}
+
+  {#if door.unlinked.length > 0}
+    <button class="danger" type="button" onclick={() => actions.removeAll(door.unlinked)}>
+      Remove {count(door.unlinked.length, 'guest')} without a link
+    </button>
+  {/if}
+  {#if guests.length > 1}
+    <form class="with-button" onsubmit={removeLater}>
+      <label for="door-last">Remove all who came after</label>
+      <select id="door-last" bind:value={last}>
+        <option value="">Choose a person</option>
+        <option value="none">The start of the room</option>
+        {#each guests.slice(0, -1) as { id, name, since } (id)}
+          <option value={id} translate="no">
+            {isCovered ? covered(name) : name} ({time.format(since)})
+          </option>
+        {/each}
+      </select>
+      <button class="danger" disabled={later.length === 0}>
+        Remove{later.length > 0 ? ` ${later.length}` : ''}
+      </button>
+    </form>
+  {/if}
+  {#if door.lastRemoved.length > 0}
+    <p class="with-button" role="status">
+      <span>You removed {count(door.lastRemoved.length, 'guest')}.</span>
+      <button type="button" onclick={() => actions.admit(door.lastRemoved)}>Undo</button>
+    </p>
+  {:else if door.entry === 'open' && (later.length > 0 || door.unlinked.length > 0)}
+    <p class="small soft">Newcomers then need your approval. You can undo the removal.</p>
+  {/if}
+</section>
+
+<style>
+  section {
+    grid-template-columns: minmax(0, 1fr);
+  }
+
+  h3 {
+    font-size: var(--t-m);
+  }
+</style>

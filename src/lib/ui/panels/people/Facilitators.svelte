@@ -1,0 +1,89 @@
+<script lang="ts">
+  import type { MemberId } from '#protocols/shared/contract/ids.ts';
+  import type { Orders } from '#ui/panels/facilitator/orders.ts';
+  import ConfirmButton from '#ui/base/kit/ConfirmButton.svelte';
+  import SecondDevice from './SecondDevice.svelte';
+  import type { PeopleSheetView } from './people.ts';
+
+  /** Who may give orders. The founder adds and withdraws deputies here. */
+  interface Props {
+    readonly view: Pick<PeopleSheetView, 'header' | 'members'>;
+    readonly actions: Orders;
+    /** A name as this screen may show it. */
+    readonly shown: (name: string) => string;
+  }
+  const { view, actions, shown }: Props = $props();
+  const { facilitators, isFounder, mayAddDeputy, pairing } = $derived(view.header.facilitation);
+  const id = $props.id();
+
+  const guests = $derived(view.members.filter(({ facilitator, bot }) => !facilitator && !bot));
+  let chosenId = $state<MemberId | ''>('');
+  const chosen = $derived(guests.find((guest) => guest.id === chosenId));
+</script>
+
+<section class="stack" aria-labelledby={id}>
+  <h3 {id}>Facilitators</h3>
+  <p class="small soft">
+    A deputy has all controls, but cannot remove a facilitator or make deputies.
+    {#if isFounder}If all facilitators are gone, nobody gets the room.{/if}
+  </p>
+  <ul>
+    {#each facilitators as one (one.id)}
+      {@const name = one.mine ? one.name : shown(one.name)}
+      <li class="listed">
+        <span>
+          <bdi>{name}</bdi>
+          <span class="small soft">
+            {[one.mine && 'you', one.role, !one.isHere && 'absent'].filter(Boolean).join(', ')}
+          </span>
+        </span>
+        {#if isFounder && !one.mine}
+          <button
+            type="button"
+            aria-label="Withdraw {name}"
+            onclick={() => actions.withdraw(one.id)}
+          >
+            Withdraw
+          </button>
+        {/if}
+      </li>
+    {/each}
+  </ul>
+  {#if mayAddDeputy}
+    <SecondDevice
+      {pairing}
+      inviteUrl={view.header.inviteUrl}
+      isRunning={view.header.phase === 'running'}
+      {actions}
+      {shown}
+    />
+    {#if guests.length > 0 && pairing.step === 'idle'}
+      <div class="with-button">
+        <select aria-label="Person for a new deputy" bind:value={chosenId}>
+          <option value="">Choose a person…</option>
+          {#each guests as guest (guest.id)}<option value={guest.id} translate="no">
+              {shown(guest.name)}
+            </option>{/each}
+        </select>
+        <ConfirmButton
+          label="Make deputy"
+          confirm="Give all controls?"
+          disabled={!chosen}
+          onConfirm={() => chosen && actions.delegate(chosen.id)}
+        />
+      </div>
+    {/if}
+  {:else if isFounder}
+    <p class="small">The list is full. Withdraw a deputy before you add another one.</p>
+  {/if}
+</section>
+
+<style>
+  section {
+    grid-template-columns: minmax(0, 1fr);
+  }
+
+  h3 {
+    font-size: var(--t-m);
+  }
+</style>

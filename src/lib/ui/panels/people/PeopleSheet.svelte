@@ -1,0 +1,178 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import type { Orders } from '#ui/panels/facilitator/orders.ts';
+  import Facilitators from './Facilitators.svelte';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import { covered, type PeopleSheetView, type PersonView } from './people.ts';
+  import DoorControls from './DoorControls.svelte';
+  import HallPeople from './HallPeople.svelte';
+  import PersonRow from './PersonRow.svelte';
+  import Returners from './Returners.svelte';
+  import WrittenList from './WrittenList.svelte';
+
+  /** Everything about people, for a facilitator. One press opens it from every screen, and the second press acts. */
+  interface Props {
+    readonly view: PeopleSheetView;
+    readonly actions: Orders;
+    /** Whether this screen is a blank wall: then the hall may look at it. */
+    readonly isOnWall: boolean;
+    readonly onClose: () => void;
+  }
+  const { view, actions, isOnWall, onClose }: Props = $props();
+  const { isBlank, isDrawn, hidden } = $derived(view.people);
+  const { hall } = $derived(view);
+  const hasHall = $derived(hall.isOpen || hall.count > 0);
+  /** A member who has gone to the hall is listed there. */
+  const all = $derived.by(() => {
+    const inHall = new Set(hasHall ? hall.guests.map(({ id }) => id) : []);
+    return view.people.all.filter(({ id, state }) => state !== 'absent' || !inHall.has(id));
+  });
+
+  let problem = $state('');
+  function moveOf({ id, state, facilitator, bot }: PersonView) {
+    if (!hall.isOpen || hall.isInLesson || state !== 'here' || facilitator || bot !== '')
+      return null;
+    return { label: 'To the hall', press: async () => (problem = await actions.sendToHall(id)) };
+  }
+
+  /** People who had sent too much when the sheet opened come first. Later no row moves, since a finger may be on it. */
+  const first = untrack(() => new Set(all.flatMap(({ id, flood }) => (flood ? id : []))));
+  const rows = $derived(all.toSorted((a, b) => Number(first.has(b.id)) - Number(first.has(a.id))));
+
+  /** On a phone, guests who wait come before all else. */
+  const isApproving = untrack(() => view.door?.entry === 'approval');
+
+  let isInFull = $state(false);
+  const isCovered = $derived(isOnWall && !isInFull);
+
+  const shown = (name: string): string => (isCovered && !isDrawn ? covered(name) : name);
+  /** Looked for only while the sheet is open, whenever its view changes. */
+  const returners = $derived(view && actions.returners());
+
+  const counts = $derived(
+    (['here', 'absent', 'removed'] as const).flatMap((state) => {
+      const { length } = all.filter((person) => person.state === state);
+      return length > 0 ? `${length} ${state}` : [];
+    }),
+  );
+</script>
+
+<Sheet title="People" {onClose} wide>
+  <div class="all">
+    <button class:primary={isBlank} type="button" onclick={() => actions.blankWall(!isBlank)}>
+      <Icon name="screen" />{isBlank ? 'Show the wall' : 'Blank the wall'}
+    </button>
+    <button class:primary={isDrawn} type="button" onclick={() => actions.drawNames(!isDrawn)}>
+      <Icon name="epoch" />{isDrawn ? 'Show typed names' : 'Draw all names'}
+    </button>
+    {#if isOnWall}
+      <label class="checkable">
+        <input type="checkbox" bind:checked={isInFull} />
+        Show names and values in full. The hall may see this screen.
+      </label>
+    {/if}
+  </div>
+  {#if returners.length > 0}<Returners {returners} {actions} {shown} />{/if}
+  {#if hasHall}<HallPeople {hall} {actions} isCovered={isCovered && !isDrawn} />{/if}
+  <div class="columns">
+    <section class="stack" aria-labelledby="people-everybody">
+      <h3 id="people-everybody">
+        {hasHall ? 'Outside the hall' : 'Everybody'}
+        <span class="soft number">{counts.join(', ')}</span>
+      </h3>
+      <p class="small soft">Removal hides the name and all they wrote.</p>
+      <ul>
+        {#each rows as person (person.id)}
+          <PersonRow {person} move={moveOf(person)} {actions} isCovered={isCovered && !isDrawn} />
+        {/each}
+      </ul>
+      {#if problem}<p class="small tone-fail" role="alert">{problem}</p>{/if}
+      <button
+        type="button"
+        disabled={view.bots.fullBecause !== null}
+        onclick={() => actions.addBots(1)}
+      >
+        <Icon name="bot" />Add a bot
+      </button>
+    </section>
+    <div class="more">
+      {#if view.header.epoch > 0}<WrittenList {hidden} {actions} {isCovered} />{/if}
+      {#if view.door}
+        <div class:first={isApproving}>
+          <DoorControls
+            door={view.door}
+            inHall={hall.guests}
+            {actions}
+            isCovered={isCovered && !isDrawn}
+          />
+        </div>
+      {/if}
+      <Facilitators {view} {actions} {shown} />
+    </div>
+  </div>
+</Sheet>
+
+<style>
+  .all,
+  .columns {
+    display: grid;
+    grid-template-columns: repeat(2, minmax(0, 1fr));
+    gap: var(--s2) var(--s5);
+    align-items: start;
+  }
+
+  .all label {
+    grid-column: 1 / -1;
+  }
+
+  section > button {
+    justify-self: start;
+  }
+
+  h3 {
+    font-size: var(--t-m);
+  }
+
+  h3 span {
+    margin-left: var(--s1);
+    font-weight: var(--regular);
+  }
+
+  .more {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--s5);
+  }
+
+  @media (--narrow) {
+    .all {
+      gap: var(--s2);
+    }
+
+    .all button {
+      padding-inline: var(--s2);
+      font-size: var(--t-s);
+    }
+
+    .columns {
+      grid-template-columns: minmax(0, 1fr);
+      gap: var(--s5);
+    }
+
+    .more {
+      display: contents;
+    }
+
+    .first {
+      order: -1;
+    }
+
+    /* A full room must not push the values and the door out of reach. */
+    ul {
+      max-height: 36dvh;
+      overflow-y: auto;
+      border-bottom: 1px solid var(--line);
+    }
+  }
+</style>

@@ -1,0 +1,43 @@
+<script lang="ts">
+  import type { Orders } from '#ui/panels/facilitator/orders.ts';
+  import type { ReturnerView } from '#ui/panels/facilitator/moderating.ts';
+
+  /** People who seem to have come back on another device. Only the facilitator can tell whether that is true. */
+  interface Props {
+    readonly returners: readonly ReturnerView[];
+    readonly actions: Pick<Orders, 'passOn'>;
+    readonly shown: (name: string) => string;
+  }
+  const { returners, actions, shown }: Props = $props();
+  const shownMax = 4;
+</script>
+
+<section class="stack" aria-labelledby="people-returners">
+  <h3 id="people-returners">Back on another device?</h3>
+  <p class="small soft">Anybody can say so. Agree only if you know that it is the same person.</p>
+  <ul>
+    {#each returners.slice(-shownMax) as { id, name, was, nameBefore, isStillHere } (id)}
+      <li class="listed">
+        <div>
+          <bdi translate="no">{shown(name)}</bdi>
+          <span class="small soft">
+            {isStillHere ? 'The first device is still here.' : 'The first device is gone.'}
+          </span>
+        </div>
+        <button type="button" onclick={() => actions.passOn(was, id)}>
+          Give name and score of <bdi translate="no">{shown(nameBefore)}</bdi>
+        </button>
+      </li>
+    {/each}
+  </ul>
+</section>
+
+<style>
+  h3 {
+    font-size: var(--t-m);
+  }
+
+  li {
+    flex-wrap: wrap;
+  }
+</style>

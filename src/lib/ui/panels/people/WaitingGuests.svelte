@@ -1,0 +1,70 @@
+<script lang="ts">
+  import type { WaitingGuest } from './door.ts';
+  import type { Orders } from '#ui/panels/facilitator/orders.ts';
+  import { covered } from './people.ts';
+
+  /** The guests who wait for approval. A script can bring many, so a facilitator can look for one by its number. */
+  interface Props {
+    readonly guests: readonly WaitingGuest[];
+    readonly actions: Pick<Orders, 'admit' | 'remove'>;
+    /** Whether the hall must not read names. */
+    readonly isCovered: boolean;
+  }
+  const { guests, actions, isCovered }: Props = $props();
+
+  const shownMax = 6;
+  let sought = $state('');
+  const found = $derived(
+    guests.filter(({ name, number }) =>
+      `${name} ${number}`.toLowerCase().includes(sought.trim().toLowerCase()),
+    ),
+  );
+</script>
+
+<div class="row spread">
+  <h4>{guests.length} waiting</h4>
+  {#if found.length > 1}
+    <button class="compact" type="button" onclick={() => actions.admit(found.map(({ id }) => id))}>
+      Let all {found.length} in
+    </button>
+  {/if}
+</div>
+{#if guests.length > shownMax || sought !== ''}
+  <input
+    type="search"
+    aria-label="Find a guest who waits"
+    placeholder="Find by name or number"
+    bind:value={sought}
+  />
+{/if}
+<ul>
+  {#each found.slice(0, shownMax) as guest (guest.id)}
+    {@const name = isCovered ? covered(guest.name) : guest.name}
+    <li class="listed">
+      <div>
+        <bdi>{name}</bdi>
+        <span class="small soft">
+          number {guest.number}{guest.wiped ? ', says its disk was wiped' : ''}
+        </span>
+      </div>
+      <button type="button" aria-label="Refuse {name}" onclick={() => actions.remove(guest.id)}>
+        Refuse
+      </button>
+      <button
+        class="primary"
+        type="button"
+        aria-label="Let {name} in"
+        onclick={() => actions.admit([guest.id])}
+      >
+        Let in
+      </button>
+    </li>
+  {/each}
+</ul>
+{#if found.length > shownMax}<p class="small soft">And {found.length - shownMax} more.</p>{/if}
+
+<style>
+  h4 {
+    margin: 0;
+  }
+</style>

@@ -1,0 +1,145 @@
+<script lang="ts">
+  import type { Version } from '#protocols/shared/checking/scenario.ts';
+  import { taskAt } from './scenarios.ts';
+  import type { World } from './world.svelte.ts';
+  import Choice from '#ui/base/kit/Choice.svelte';
+  import Explained from '#ui/base/kit/glossary/Explained.svelte';
+
+  /** Above the stage: the stops of a scenario, what there is to see, and what the checkers found. */
+  const { world, onWhy }: { world: World; onWhy: () => void } = $props();
+  const { scenario, version, stops, lookBack, timeline, frame } = $derived(world);
+
+  const stop = $derived(stops.findLast(({ at }) => timeline.frameAt(at) === frame));
+  // Read anew whenever the position changes.
+  const violation = $derived(
+    lookBack.position >= (timeline.story.violation?.at ?? Infinity)
+      ? timeline.story.violation
+      : null,
+  );
+  const task = $derived(taskAt(scenario, lookBack.run, frame.at));
+  const hint = $derived.by(() => {
+    if (world.isSubjective) {
+      return 'The others are shown as this replica last heard of them. The time bar and the controls show what is true.';
+    }
+    const isPast = frame !== timeline.last;
+    if (stops.some(({ at }) => at > lookBack.position))
+      return 'Press play: it stops where there is something to see.';
+    if (isPast) return 'If you act here, a new branch begins.';
+    if (timeline.problem !== '') return `${timeline.problem} Go back, or start a new epoch.`;
+    if (timeline.isFull) return 'This branch is full. Go back, or start a new epoch.';
+    if (!lookBack.isPlaying && timeline.isUnattended && !world.isByHand)
+      return 'Nobody has acted for ten minutes, so time stands still. Press play to go on.';
+    if (lookBack.isPlaying)
+      return 'Choose a replica, and crash it, cut it off or make it lie. You can always go back.';
+    return world.isByHand
+      ? `${world.timeline.harness.protocol.instances ? 'Give an input' : 'Write something'}, deliver a message, or let a timer expire.`
+      : 'Time stands still until you press play.';
+  });
+  const cause = $derived(
+    world.event === 0
+      ? scenario.intro
+      : frame.isFrozen || !lookBack.isPlaying
+        ? `${frame.cause}.`
+        : '',
+  );
+</script>
+
+<section class="stack" aria-label="Captions">
+  {#if version.stops.length > 0 || scenario.versions.length > 1}
+    <div class="choices row wrap spread">
+      {#if version.stops.length > 0}
+        <Choice
+          label="Stops"
+          options={version.stops.map(({ title }) => title)}
+          chosen={stop ? version.stops.indexOf(stop) : -1}
+          onChoose={(index) => version.stops[index] && world.goToStop(version.stops[index])}
+        />
+      {/if}
+      {#if task?.isDone}
+        {@const { number, since } = task}
+        <p class="small row wrap spread">
+          <strong>Task {number} of {(scenario.tasks?.length ?? 1) - 1}</strong>
+          <button type="button" disabled={frame.at <= since} onclick={() => lookBack.show(since)}>
+            Begin this task again
+          </button>
+        </p>
+      {/if}
+      {#if scenario.versions.length > 1}
+        <Choice
+          label="Rules"
+          options={scenario.versions.map(({ title }) => title)}
+          chosen={scenario.versions.indexOf(version)}
+          onChoose={(index) => world.choose(scenario.versions[index] as Version)}
+        />
+      {/if}
+    </div>
+  {/if}
+  {#if world.problem !== ''}<p class="tone-unknown" role="alert">{world.problem}</p>{/if}
+  <p class:tall={version.stops.length > 0 || world.isByHand} role="status">
+    {#if stop || task}<Explained text={(stop ?? task)?.text ?? ''} />{:else}{cause}
+      <span class="soft"><Explained text={hint} /></span>{/if}
+  </p>
+  {#if violation}
+    <div class="violation row wrap spread" role="alert">
+      <p><strong>A checker found a violation:</strong> {violation.text}</p>
+      <button class="small" type="button" onclick={onWhy}>What decided it?</button>
+    </div>
+  {/if}
+</section>
+
+<style>
+  section {
+    grid-template-columns: minmax(0, 1fr);
+    line-height: 1.3;
+  }
+
+  /* So that the stage does not jump between captions. */
+  .tall {
+    min-height: 2.6em;
+  }
+
+  .violation {
+    padding: var(--s1) var(--s1) var(--s1) var(--s3);
+    background: var(--fail-wash);
+    border-radius: var(--radius);
+  }
+
+  .violation p {
+    flex: 1 1 16rem;
+  }
+
+  @media (--phone) {
+    section {
+      flex: none;
+      gap: var(--s1);
+      padding: var(--s1) var(--s2);
+      font-size: var(--t-s);
+    }
+
+    .choices {
+      gap: var(--s1);
+    }
+
+    /* One row that scrolls, so that the ring keeps its height. */
+    .choices > :global([role='radiogroup']) {
+      flex-wrap: nowrap;
+      overflow-x: auto;
+      scrollbar-width: thin;
+    }
+
+    [role='status'] {
+      min-height: 2.6em;
+    }
+
+    .violation {
+      flex-wrap: nowrap;
+      padding-left: var(--s2);
+    }
+
+    .violation button {
+      flex: 0 0 7em;
+      padding-inline: var(--s1);
+      line-height: 1.1;
+    }
+  }
+</style>

@@ -1,0 +1,44 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { votersMinOf } from '#protocols/shared/contract/switches.ts';
+  import { families, protocolNamed, type ProtocolName } from '#protocols/registry.ts';
+  import { alone, aloneNames, withWriter } from './scenarios.ts';
+  import type { World } from './world.svelte.ts';
+  import RulesPicker, { type Rules } from '#ui/panels/epoch/RulesPicker.svelte';
+
+  /** Plans another simulated cluster. The present one stays among the branches. */
+  const { world, onClose }: { world: World; onClose: () => void } = $props();
+  const { protocol, profile, switches, roster } = untrack(() => world.timeline.genesis);
+  let rules = $state<Rules<ProtocolName>>({ protocol, profile, switches, bug: null });
+  let wanted = $state(Math.min(roster.length, aloneNames.length));
+  let isCarried = $state(true);
+  const next = $derived(protocolNamed(rules.protocol));
+  const votersMin = $derived(votersMinOf(next, rules.switches));
+  const nodes = $derived(Math.max(votersMin, wanted));
+  const { instances, isUnordered } = protocolNamed(protocol);
+  // Without an order the copies may differ, so none of them is carried over.
+  const store = $derived(isUnordered ? null : instances ? world.kept : world.picture.store);
+
+  function start() {
+    world.kept = isCarried ? store : null;
+    const written = next.instances ? {} : { entries: world.kept?.entries.toReversed() ?? [] };
+    const opening = alone(rules.protocol, { ...$state.snapshot(rules), nodes, ...written });
+    void world.open(withWriter(opening, world.frame.writer?.isOn ? 'on' : 'off'));
+    onClose();
+  }
+</script>
+
+<label>
+  Replicas: {nodes}
+  <input type="range" min={votersMin} max={aloneNames.length} bind:value={wanted} />
+</label>
+<RulesPicker bind:rules {families} seats={nodes} />
+{#if store}<div class="cards">
+    <label>
+      <input type="checkbox" bind:checked={isCarried} />
+      {next.instances
+        ? `Keep the keys and values that ${store.holder} holds for a later epoch`
+        : `Write the keys and values that ${store.holder} holds into the new cluster`}
+    </label>
+  </div>{/if}
+<button class="primary" type="button" onclick={start}>Start epoch {world.epochs.length + 1}</button>

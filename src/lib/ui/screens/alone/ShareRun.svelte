@@ -1,0 +1,51 @@
+<script lang="ts">
+  import { scriptLink } from '#runtime/simulator/scripts/script-link.ts';
+  import Choice from '#ui/base/kit/Choice.svelte';
+  import { download } from '#ui/base/kit/download.ts';
+  import ShareFields from '#ui/base/share/ShareFields.svelte';
+  import { frameDigest } from './frame.ts';
+  import type { World } from './world.svelte.ts';
+
+  /** Passes on a simulated run: as a link, as an iframe, or as a file. */
+  const { world }: { readonly world: World } = $props();
+  const { title } = $derived(world.scenario);
+  const script = $derived({ ...world.timeline.script, title });
+  const moment = $derived(scriptLink({ ...script, until: Math.floor(world.lookBack.position) }));
+
+  /** The address of a scenario or of *Try alone*, until a person changes the run. Only a scenario's own has its stops. */
+  const start = /^#\/(scenarios|alone)\//.test(location.hash) ? location.hash : null;
+  let isFromStart = $state(location.hash.startsWith('#/scenarios/'));
+
+  function save() {
+    const file = new Blob([`${JSON.stringify(script, null, 2)}\n`], { type: 'application/json' });
+    download(file, `synod-${script.protocol}.json`);
+  }
+</script>
+
+{#if start}
+  <Choice
+    label="What to share"
+    options={['From the start', 'This moment']}
+    chosen={Number(!isFromStart)}
+    onChoose={(index) => (isFromStart = index === 0)}
+  />
+{/if}
+{#if start && isFromStart}
+  <ShareFields hash={start} {title} label="This link opens it from the start" />
+{:else if moment}
+  <ShareFields
+    hash={moment}
+    {title}
+    label="This link plays this branch again, and stops at this moment"
+  />
+{:else}
+  <p>This run is too long for a link. You can save it as a script.</p>
+{/if}
+<p class="small">
+  The state at event {world.event} has the digest
+  <code translate="no">{frameDigest(world.frame)}</code>. It is the same in every browser.
+</p>
+<button type="button" onclick={save}>Save as a script</button>
+<p class="small soft">
+  To play the file, run <code translate="no">npm run simulate -- --script FILE</code>.
+</p>

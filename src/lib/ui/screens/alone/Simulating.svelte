@@ -1,0 +1,43 @@
+<script lang="ts">
+  import { budgets } from '#runtime/budget/limits.ts';
+
+  /** A full page while a run is simulated. If the run is long, it asks whether to go on. */
+  interface Props {
+    /** The share that is done, from 0 to 1. */
+    readonly share: number;
+    /** Set while the simulation waits for the answer. */
+    readonly onGoOn: (() => void) | null;
+    readonly onCancel: () => void;
+  }
+  const { share, onGoOn, onCancel }: Props = $props();
+  const percent = $derived(Math.floor(100 * share));
+</script>
+
+<main>
+  <h1>{onGoOn ? 'This run is very long' : 'Opening the run'}</h1>
+  <p class="number" role="status">
+    {#if onGoOn}
+      It probably needs more than {budgets.simulation.pageMs / 1_000} seconds to simulate. So far, {percent}
+      % is done.
+    {:else}
+      Simulating: {percent} %
+    {/if}
+  </p>
+  <progress value={share} aria-label="Simulating"></progress>
+  <div class="row">
+    {#if onGoOn}<button class="primary" type="button" onclick={onGoOn}>Continue</button>{/if}
+    <button type="button" onclick={onCancel}>Cancel</button>
+  </div>
+</main>
+
+<style>
+  main {
+    display: grid;
+    gap: var(--s4);
+    align-content: center;
+    max-width: 32rem;
+    min-height: 100dvh;
+    margin: auto;
+    padding: var(--s5);
+  }
+</style>

@@ -1,0 +1,123 @@
+<script lang="ts">
+  import type { World } from './world.svelte.ts';
+  import Choice from '#ui/base/kit/Choice.svelte';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import RoomTools from '#ui/panels/layout/RoomTools.svelte';
+  import { isEmbedded } from '#ui/base/share/context.ts';
+  import type { WorldSheet } from './WorldSheets.svelte';
+
+  /** The bar at the top: what runs, what is simulated, and how it is shown. */
+  interface Props {
+    readonly world: World;
+    readonly onSheet: (sheet: WorldSheet) => void;
+    readonly onClose: () => void;
+  }
+  const { world, onSheet, onClose }: Props = $props();
+  const { protocol } = $derived(world.timeline.harness);
+
+  function show(index: number) {
+    world.isByHand = index === 1;
+    if (world.isByHand) world.lookBack.show(world.lookBack.position);
+  }
+</script>
+
+<header class="toolbar">
+  <div class="what">
+    <h1>{world.scenario.title}</h1>
+    <p class="small soft">
+      Real protocol code. Simulated: clocks, network{protocol.signed
+        ? ', disks and keys'
+        : ' and disks'}.
+    </p>
+  </div>
+  <RoomTools {onSheet} onLeave={onClose} without="vitals">
+    {#snippet first()}
+      <div class="choices wrap">
+        <Choice
+          label="Picture"
+          options={['Ring', 'By hand']}
+          chosen={Number(world.isByHand)}
+          onChoose={show}
+        />
+        <Choice
+          label="Point of view"
+          options={['As it is', `As ${world.machines[world.machine]?.name} sees it`]}
+          chosen={Number(world.isSubjective)}
+          onChoose={(index) => (world.isSubjective = index === 1)}
+        />
+      </div>
+      {#if !isEmbedded()}
+        <button class="tool" type="button" onclick={() => onSheet('link')}>
+          <Icon name="link" />Share
+        </button>
+      {/if}
+    {/snippet}
+  </RoomTools>
+  {#if world.progress !== null}
+    <progress value={world.progress} aria-label="Simulating"></progress>
+    <button class="small cancel" type="button" onclick={() => world.cancel()}>Cancel</button>
+  {/if}
+</header>
+
+<style>
+  header {
+    position: relative;
+  }
+
+  h1 {
+    font-size: var(--t-l);
+  }
+
+  .what {
+    flex: 1;
+    min-width: 0;
+  }
+
+  .choices > :global(*) {
+    flex: 1 0 auto;
+  }
+
+  @media (--wide) {
+    .choices {
+      margin-right: var(--s3);
+    }
+  }
+
+  progress {
+    position: fixed;
+    inset: 0 0 auto;
+    z-index: 5;
+    height: 6px;
+  }
+
+  /* It appears only if the work lasts, and moves nothing else. */
+  .cancel {
+    position: fixed;
+    top: var(--s3);
+    left: 50%;
+    z-index: 5;
+    translate: -50%;
+    animation: appear 1s step-end;
+  }
+
+  @keyframes appear {
+    from {
+      visibility: hidden;
+    }
+  }
+
+  @media (--phone) {
+    header {
+      padding: 2px var(--s1) 2px var(--s2);
+    }
+
+    h1 {
+      font-size: var(--t-m);
+    }
+
+    p {
+      font-size: var(--t-xs);
+      line-height: 1.15;
+    }
+  }
+</style>

@@ -1,0 +1,102 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { partingOf, type Branch } from './branches.ts';
+  import { simulatedPicture } from '../picture.ts';
+  import type { World } from '../world.svelte.ts';
+  import Choice from '#ui/base/kit/Choice.svelte';
+  import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import DecisionTable from '#ui/cluster/stage/log/DecisionTable.svelte';
+  import { clusterSentence } from '#ui/cluster/stage/words.ts';
+  import Decided from './Decided.svelte';
+
+  /** The ends of two branches side by side: the one on the stage, and another of its epoch. */
+  const { world, onClose }: { world: World; onClose: () => void } = $props();
+  const room = roomProtocol();
+  const own = untrack(() => world.branch);
+  const others = untrack(() => world.branches).filter(
+    (one) => one.epoch === own.epoch && one !== own,
+  );
+  const start = others.at(-1) as Branch;
+  const played = (other: Branch) => Promise.all([world.timeline, world.timelineOf(other)]);
+
+  let other = $state.raw(start);
+  let timelines = $state.raw(played(start));
+  let isAsked = $state(false);
+  const parting = $derived(partingOf(own.script.steps, other.script.steps));
+
+  function choose(index: number) {
+    other = others[index] as Branch;
+    timelines = played(other);
+    isAsked = false;
+  }
+</script>
+
+<div class="compare stack loose">
+  {#if others.length > 1}
+    <Choice
+      label="Compare with"
+      options={others.map(({ number }) => `With branch ${number}`)}
+      chosen={others.indexOf(other)}
+      onChoose={choose}
+    />
+  {/if}
+  {#await timelines}
+    <progress value={world.progress ?? 0} aria-label="Simulating"></progress>
+  {:then both}
+    {#if !isAsked}<p>
+        <button class="primary" type="button" onclick={() => (isAsked = true)}>
+          What decided it?
+        </button>
+      </p>{/if}
+    <div class="sides">
+      {#each both as timeline, i (i)}
+        {@const { number } = i === 0 ? own : other}
+        {@const { seats } = simulatedPicture(timeline.last, world.cast)}
+        {@const lines = timeline.run.events.filter(({ moment }) => moment >= parting)}
+        <section aria-label="Branch {number}" style:order={number}>
+          <h3>The end of branch {number}</h3>
+          <p>{clusterSentence(seats, room.screen)}</p>
+          <div>
+            <DecisionTable {seats} rowsMax={8} label="{room.screen.terms.logs}, ending {number}" />
+          </div>
+          {#if isAsked}<Decided
+              {world}
+              branch={number}
+              {timeline}
+              other={both[1 - i] ?? null}
+              {onClose}
+            />{/if}
+          <h3>Since they parted</h3>
+          <ol class="small">
+            {#each lines as { id, text, tone } (id)}
+              <li class:tone-fail={tone === 'warning'}>{text}</li>
+            {:else}
+              <li class="soft">Nothing has happened.</li>
+            {/each}
+          </ol>
+        </section>
+      {/each}
+    </div>
+  {:catch error}
+    <p role="alert">{error.message}</p>
+  {/await}
+</div>
+
+<style>
+  .compare {
+    align-content: start;
+    overflow: auto;
+  }
+
+  .sides {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 22rem), 1fr));
+    gap: var(--s5);
+  }
+
+  section {
+    display: flex;
+    flex-direction: column;
+    gap: var(--s2);
+  }
+</style>

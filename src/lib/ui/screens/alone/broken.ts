@@ -1,0 +1,68 @@
+/** Simulated clusters in which one replica lies, or all have a classic mistake. The page of a protocol leads to them. */
+import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
+import type { Script } from '#protocols/shared/checking/schedule.ts';
+import { votersMinOf } from '#protocols/shared/contract/switches.ts';
+import { familyOf, protocolNamed, type ProtocolName } from '#protocols/registry.ts';
+import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
+import { alone, aloneNames, scenarioOf, withWriter, type AlonePlan } from './scenarios.ts';
+import type { Opening } from './world.svelte.ts';
+
+/** Long enough for an election and a few commands. */
+const trialTicks = 8_000;
+
+const atWorkWith = (protocol: ProtocolName, plan: Partial<AlonePlan> = {}): Script =>
+  withWriter(alone(protocol, { ...plan, entries: [] }), 'on').scenario.script;
+
+/** Whether a lie changes a message in the first seconds of `script`. */
+function isLieTold(script: Script, harness: AnyHarness): boolean {
+  const playback = playbackOf(script, harness, { checkers: 'off' });
+  playback.simulation.start();
+  while (playback.next < trialTicks) playback.runNext();
+  return Object.keys(playback.simulation.liars.lies).length > 0;
+}
+
+/**
+ * Many lies need a role, such as that of the leader. So the liar is the first replica that gets to tell the lie. If none
+ * does, it is the last, which does not lead.
+ *
+ * @returns `null` if the protocol has no lie with this id
+ */
+export async function withLie(protocol: ProtocolName, id: string): Promise<Opening | null> {
+  const harness = await protocolNamed(protocol).harness();
+  const lie = harness.behaviours.find((one) => one.id === id);
+  if (!lie) return null;
+
+  const honest = atWorkWith(protocol);
+  const behaviour = { what: id, to: null, with: [], when: null };
+  const toldBy = (machine: number): Script => ({
+    ...honest,
+    steps: [{ type: 'turn', at: 0, machine, behaviour }, ...honest.steps],
+  });
+  const n = honest.world.nodes;
+  const teller = aloneNames.slice(0, n).findIndex((_, one) => isLieTold(toldBy(one), harness));
+  const machine = teller < 0 ? n - 1 : teller;
+  const intro = [
+    `${aloneNames[machine]} has the lie “${lie.title}”.`,
+    lie.forecast({ n, f: harness.liarsTolerated(n, []), liars: 1 }),
+    teller < 0 && 'It may need a fault to show: crash another replica, or cut it off.',
+  ];
+  const scenario = { ...scenarioOf(toldBy(machine)), intro: intro.filter(Boolean).join(' ') };
+  return { scenario, at: 'start', machine };
+}
+
+/**
+ * For a mistake without a script: the person has to find the faults that show it.
+ *
+ * @returns `null` if the protocol has no mistake with this name
+ */
+export async function withMistake(protocol: ProtocolName, name: string): Promise<Opening | null> {
+  const harness = await protocolNamed(protocol).harness();
+  const bug = harness.bugs.find((one) => one.name === name);
+  if (!bug) return null;
+
+  const { switches = [], title } = bug;
+  const nodes = Math.max(familyOf(protocol).alone, votersMinOf(harness.protocol, switches));
+  const script = atWorkWith(protocol, { bug: name, switches, nodes });
+  const intro = `Every replica has this mistake: “${title.replace(/\.$/, '')}”. Find the faults that make it show.`;
+  return { scenario: { ...scenarioOf(script), intro }, at: 'start' };
+}

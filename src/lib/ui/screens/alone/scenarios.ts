@@ -1,0 +1,190 @@
+/** The ways to begin a simulated cluster: alone, with a scenario, with the script of a planted bug, or from a link. */
+import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
+import type { Scenario, Version } from '#protocols/shared/checking/scenario.ts';
+import {
+  quietWorld,
+  stepsAt,
+  type Script,
+  type ScriptStep,
+} from '#protocols/shared/checking/schedule.ts';
+import { familyOf, protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
+import { threadOf } from '#runtime/budget/supervisor.ts';
+import { scriptIn } from '#runtime/simulator/scripts/script-link.ts';
+import { checkPast } from '#runtime/simulator/scripts/trial.ts';
+import type { StoreView } from '#ui/cluster/model/store.ts';
+import type { RunOfPictures } from '#ui/cluster/time/run.ts';
+import type { EpochChoice } from '#ui/panels/epoch/choice.ts';
+import { watchLoading } from '#runtime/version/missing-parts.ts';
+import { writerAction } from './actions.ts';
+import { protocolOf } from './words.ts';
+import type { Opening } from './world.svelte.ts';
+
+export interface ScenarioLink {
+  readonly href: string;
+  readonly title: string;
+}
+
+/** The scenarios of one protocol. */
+interface Gallery {
+  readonly title: string;
+  readonly scenarios: readonly ScenarioLink[];
+  readonly bugs: readonly ScenarioLink[];
+}
+
+/** Scripts of the page *Side by side* that belong to the scenarios of a protocol. */
+const comparisons: Partial<Record<ProtocolName, ScenarioLink>> = {
+  honeybadger: {
+    href: '#/compare/slow-leader/4/pbft,honeybadger',
+    title: 'Beside PBFT, while somebody slows down whoever leads',
+  },
+};
+
+const scenarioLink = ({ protocol }: AnyHarness, { name, title }: Scenario): ScenarioLink => ({
+  href: `#/scenarios/${protocol.name}/${name}`,
+  title,
+});
+
+export const scenarioLinks = (harness: AnyHarness): ScenarioLink[] =>
+  harness.scenarios
+    .map((one) => scenarioLink(harness, one))
+    .concat(comparisons[harness.protocol.name as ProtocolName] ?? []);
+
+/** Of the protocols that have scenarios. */
+export async function galleries(): Promise<readonly Gallery[]> {
+  const all = await Promise.all(
+    protocolNames.map(async (protocol): Promise<Gallery> => {
+      const harness = await protocolNamed(protocol).harness();
+      const bugs = mistakesOf(harness).map((one) => scenarioLink(harness, one));
+      return { title: harness.protocol.title, scenarios: scenarioLinks(harness), bugs };
+    }),
+  );
+  return all.filter(({ scenarios }) => scenarios.length > 0);
+}
+
+export class UnknownScenario extends Error {}
+
+/** @throws UnknownScenario if there is none with this address */
+export async function scenarioNamed(protocol: string, name: string): Promise<Opening> {
+  const known = protocolNames.find((one) => one === protocol);
+  const harness = known && (await protocolNamed(known).harness());
+  const all = harness ? [...harness.scenarios, ...mistakesOf(harness)] : [];
+  const scenario = all.find((one) => one.name === name);
+  if (!scenario) throw new UnknownScenario('There is no such scenario.');
+  return { scenario, at: 'start' };
+}
+
+/** @throws an error that says why the link cannot be played */
+export async function linked(version: string, code: string): Promise<Opening> {
+  const { script, warning } = scriptIn(version, code);
+  const { scenarios } = await protocolOf(script).harness();
+  // A run that began with a scenario keeps its versions and tasks, but not its stops.
+  const origin = scenarios.find(
+    ({ title, versions }) =>
+      title === script.title && versions.some(({ bug }) => bug === script.bug),
+  );
+  const versions = origin?.versions.map((one) => ({ ...one, stops: [] }));
+  return {
+    scenario: { ...scenarioOf(script), ...(versions && { ...origin, script, versions }) },
+    at: 'end',
+    warning,
+    check: (supervision) =>
+      checkPast(script, (input, hear) => threadOf(trialWorker(), input, hear), supervision),
+  };
+}
+
+const trialWorker = (): Worker =>
+  watchLoading(new Worker(new URL('./scenario.worker.ts', import.meta.url), { type: 'module' }));
+
+export const aloneNames = ['Ana', 'Ben', 'Eva', 'Ida', 'Leo', 'Max', 'Noa', 'Uma', 'Zoe', 'Kim'];
+
+export interface AlonePlan extends Pick<EpochChoice, 'protocol' | 'profile' | 'bug' | 'switches'> {
+  /** At most as many as there are {@link aloneNames}. */
+  readonly nodes: number;
+  /** A client writes these first. Without a log, replicas get inputs instead, unless this is empty. */
+  readonly entries: StoreView['entries'];
+}
+
+/** A cluster that runs by itself, with one client at each replica. */
+export function alone(protocol: ProtocolName, plan: Partial<AlonePlan> = {}): Opening {
+  const {
+    nodes = familyOf(protocol).alone,
+    profile: pace = 'wifi',
+    bug = null,
+    switches = [],
+  } = plan;
+  const { entries = [{ key: 'hello', value: 'world' }] } = plan;
+  const delays = pace === 'fast' ? { delayMin: 2, delayMean: 2 } : { delayMin: 20, delayMean: 5 };
+  const world = {
+    ...quietWorld,
+    nodes,
+    clients: nodes,
+    pace,
+    switches: [...switches],
+    names: aloneNames.slice(0, nodes),
+    network: { ...quietWorld.network, ...delays },
+  };
+  const { instances } = protocolNamed(protocol);
+  const inputs = Array.from({ length: instances?.inputs === 'all' ? nodes : 1 }, (_, machine) => {
+    return { type: 'propose', at: 0, machine, value: machine % 2 === 0 ? 1 : 0 } as const;
+  });
+  const writes = entries.map((entry): ScriptStep => ({
+    type: 'request',
+    at: 0,
+    client: 0,
+    command: { op: 'put', ...entry },
+  }));
+  const steps = instances && entries.length > 0 ? inputs : writes;
+  const title = `${protocolNamed(protocol).title}, ${nodes} ${nodes === 1 ? 'replica' : 'replicas'}`;
+  return { scenario: scenarioOf({ title, protocol, bug, world, steps, until: 0 }), at: 'running' };
+}
+
+/** By then, every protocol has its leader and its first decisions, at the pace of a lecture. */
+const headStartTicks = 15_000;
+
+/** What *Try alone* opens with: a cluster that is at work already, so slow that people see each message. */
+export function atWork(protocol: ProtocolName): Opening {
+  const { script } = withWriter(
+    alone(protocol, { profile: 'lecture', entries: [] }),
+    'on',
+  ).scenario;
+  return { scenario: scenarioOf({ ...script, until: headStartTicks }), at: 'running' };
+}
+
+/** Adds the client that keeps writing. It belongs to no replica, so it goes on whichever one fails. */
+export function withWriter(opening: Opening, state: 'on' | 'off'): Opening {
+  const { script } = opening.scenario;
+  const { clients } = script.world;
+  const world = { ...script.world, clients: clients + 1 };
+  const steps = [...stepsAt(0, writerAction(clients, state)), ...script.steps];
+  return { ...opening, scenario: scenarioOf({ ...script, world, steps }) };
+}
+
+/** A script without captions. If it has a planted bug, it can be played without it too. */
+export function scenarioOf(script: Script): Scenario {
+  const { title, bug } = script;
+  const honest: Version = { title: 'Without it', bug: null, stops: [] };
+  const versions =
+    bug === null ? [honest] : [{ title: 'With the mistake', bug, stops: [] }, honest];
+  return { name: '', title, script, versions };
+}
+
+/** The first task that is not done at tick `now`, and the tick at which the one before it was. */
+export function taskAt({ tasks = [] }: Scenario, { moments }: RunOfPictures, now: number) {
+  let done = 0;
+  let since = 0;
+  for (const { at, picture } of tasks.length > 0 ? moments : []) {
+    const replicas = picture.seats.map(({ summary }) => summary);
+    if (at <= now && tasks[done]?.isDone?.(replicas)) {
+      done = done + 1;
+      since = at;
+    }
+  }
+  const task = tasks[done];
+  return task && { ...task, number: done + 1, since };
+}
+
+/** The first script of each planted bug. */
+export const mistakesOf = ({ bugs }: AnyHarness): readonly Scenario[] =>
+  bugs.flatMap(({ name, title, scripts: [script] }) =>
+    script ? { ...scenarioOf({ ...script, title, bug: name }), name } : [],
+  );

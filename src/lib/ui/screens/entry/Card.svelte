@@ -1,0 +1,45 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import type { IconName } from '#ui/base/kit/icons.ts';
+
+  /** One thing that a visitor can do: a heading, some sentences, and the form or button for it. */
+  interface Props {
+    readonly icon: IconName;
+    readonly title: string;
+    readonly text?: string;
+    /** For links to this card. */
+    readonly id?: string;
+    readonly children: Snippet;
+  }
+  const { icon, title, text, id, children }: Props = $props();
+</script>
+
+<section class="surface" {id}>
+  <h2 class="row"><Icon name={icon} />{title}</h2>
+  {#if text}<p class="soft">{text}</p>{/if}
+  {@render children()}
+</section>
+
+<style>
+  section {
+    --touch: 44px;
+    display: flex;
+    flex-direction: column;
+    gap: var(--s2);
+    min-width: 0;
+    padding: var(--s4) 20px 20px;
+    scroll-margin-top: var(--s4);
+  }
+
+  h2 {
+    font-size: var(--t-l);
+  }
+
+  /* The buttons of cards side by side stand on one line. */
+  p {
+    margin-bottom: auto;
+    padding-bottom: var(--s1);
+    text-wrap: pretty;
+  }
+</style>

@@ -1,0 +1,142 @@
+<script lang="ts">
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import type { SeatOfferView } from '#ui/base/kit/words/notices.ts';
+  import RunFile from '#ui/screens/saved-run/RunFile.svelte';
+  import type { SavedRoom } from '#ui/screens/saved-run/saved-room.ts';
+  import Failed from '#ui/base/site/Failed.svelte';
+  import Page from '#ui/base/site/Page.svelte';
+  import type { Meeting, RoomsActions } from './actions.ts';
+  import Card from './Card.svelte';
+  import CodeForm from './CodeForm.svelte';
+  import MeetingPlace from './MeetingPlace.svelte';
+  import NameForm from './NameForm.svelte';
+  import SeatOffers from './SeatOffers.svelte';
+
+  /** The page *Rooms*: every way into a room of real replicas. */
+  interface Props {
+    readonly actions: RoomsActions;
+    readonly offers: readonly SeatOfferView[];
+    /** `null` until the code of rooms is loaded. */
+    readonly meeting: Meeting | null;
+    /** Why the last try did not work; empty if it did. */
+    readonly problem: string;
+    /** Whether a try is under way. */
+    readonly busy: boolean;
+    /** What the person brings from another page, for the new room. */
+    readonly brings?: 'nothing' | 'agenda' | 'file';
+  }
+  const { actions, offers, meeting, problem, busy, brings = 'nothing' }: Props = $props();
+
+  const startWords = {
+    nothing:
+      'You choose the protocol and the pace. Guests scan a code, and bots fill the free seats.',
+    agenda:
+      'Your agenda will be ready in the room. Guests scan a code, and then you press “Your agenda”.',
+    file: 'Your seat will run your file, beside bots or guests with theirs. It also comes along if you join such a room.',
+  } as const;
+
+  /** The saved run that is shown instead. */
+  let saved = $state.raw<SavedRoom | null>(null);
+</script>
+
+{#if saved}
+  {#await import('#ui/screens/saved-run/PlayedRoom.svelte') then { default: PlayedRoom }}
+    <PlayedRoom {saved} onClose={() => (saved = null)} />
+  {:catch}
+    <Failed />
+  {/await}
+{:else}
+  <Page
+    title="Rooms"
+    section="rooms"
+    lead="In a room, every tab and every phone is a real replica, with its own key, disk and clock."
+    onForgotten={actions.refresh}
+  >
+    <div class="stack">
+      {#if problem !== ''}
+        <p class="problem row wash-fail" role="alert"><Icon name="warning" />{problem}</p>
+      {/if}
+
+      <div class="across">
+        <Card icon="groups" title="Start a room" text={startWords[brings]}>
+          <NameForm id="starter" button="Start a room" {busy} onName={actions.start} />
+        </Card>
+        <Card
+          icon="qr"
+          title="Join a room"
+          text="The code is on the facilitator’s screen. You give your name in the next step."
+        >
+          <CodeForm onFollow={actions.follow} />
+        </Card>
+        <Card
+          icon="screen"
+          title="Only one laptop?"
+          text="Three tabs of this browser become three real replicas of Raft. They get their names and start by themselves. Close one tab, and watch the other two go on."
+        >
+          <button type="button" disabled={busy} onclick={actions.openThreeTabs}>
+            Open three tabs
+          </button>
+        </Card>
+      </div>
+
+      {#if offers.length > 0}
+        <Card icon="person" title="Your seats in this browser">
+          <SeatOffers {offers} {busy} onResume={actions.resume} />
+        </Card>
+      {/if}
+
+      <div class="across">
+        <Card id="workshops" icon="book" title="Run a workshop">
+          <ol class="stack soft">
+            <li><a href="#/preflight">Check this device</a> in the network of the hall.</li>
+            <li>Start a room, and show its QR code on the projector.</li>
+            <li>
+              Press <strong>Lessons</strong> in the room. Choose a whole workshop,
+              <a href="#/agendas">your own agenda</a>, or
+              <a href="#/learn">one of the lessons</a>. Everybody guesses on their phone, and then
+              tries it.
+            </li>
+          </ol>
+        </Card>
+        <Card id="saved-run" icon="record" title="Saved runs">
+          <RunFile onShow={(room) => (saved = room)} />
+        </Card>
+      </div>
+
+      {#if meeting && meeting.ours !== null}
+        <Card icon="link" title="How the tabs find each other"><MeetingPlace {meeting} /></Card>
+      {/if}
+    </div>
+  </Page>
+{/if}
+
+<style>
+  div.stack {
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--s4);
+  }
+
+  .across {
+    display: grid;
+    grid-auto-columns: minmax(0, 1fr);
+    grid-auto-flow: column;
+    gap: var(--s4);
+  }
+
+  .problem {
+    padding: var(--s3) var(--s4);
+    border-radius: var(--radius);
+    font-weight: var(--semibold);
+  }
+
+  ol {
+    padding-left: 1.3em;
+    list-style: decimal;
+  }
+
+  @media (--narrow) {
+    .across {
+      grid-auto-flow: row;
+    }
+  }
+</style>

@@ -1,0 +1,29 @@
+<script lang="ts">
+  import { lastSeenWords } from '#ui/base/kit/words/amounts.ts';
+  import type { SeatOfferView } from '#ui/base/kit/words/notices.ts';
+
+  /** The seats that this browser keeps, and that no tab uses now. */
+  interface Props {
+    readonly offers: readonly SeatOfferView[];
+    readonly busy: boolean;
+    readonly onResume: (offer: SeatOfferView['id']) => void;
+  }
+  const { offers, busy, onResume }: Props = $props();
+  const openedAt = Date.now();
+</script>
+
+<ul>
+  {#each offers as { id, name, code, lastSeen } (id)}
+    <li class="listed">
+      <p>
+        <bdi translate="no">{name}</bdi>
+        <span class="small soft">
+          Room <span class="mono" translate="no">{code}</span>, {lastSeenWords(lastSeen, openedAt)}
+        </span>
+      </p>
+      <button type="button" disabled={busy} onclick={() => onResume(id)}>
+        Come back<span class="unseen"> as {name}</span>
+      </button>
+    </li>
+  {/each}
+</ul>

@@ -1,0 +1,12 @@
+/** The name of this browser's person. The first screen reads it before the code of rooms has loaded. */
+import { browserNotes } from '#runtime/tab/storage/site-data.ts';
+import type { Notes } from '#runtime/platform/platform.ts';
+
+const nameRecord = 'synod-name';
+
+/** The name that was used here last. */
+export const lastName = (notes: Notes = browserNotes): string => notes.get(nameRecord) ?? '';
+
+export function setLastName(notes: Notes, name: string): void {
+  notes.set(nameRecord, name);
+}

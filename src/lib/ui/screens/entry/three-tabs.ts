@@ -1,0 +1,94 @@
+/**
+ * *Open three tabs*. A browser may open only one tab for each press, and the code of a room is not known during that
+ * press. So the tabs open first, and find each other on a channel of this browser. The last one, which is in front,
+ * then starts the room and invites the others.
+ */
+import * as v from 'valibot';
+import { openChannel } from '#runtime/tab/storage/site-data.ts';
+
+/** One for each tab, in the order in which they open. */
+export const tabNames = ['Ana', 'Ben', 'Eva'] as const;
+export type TabName = (typeof tabNames)[number];
+
+export const hostName: TabName = 'Eva';
+
+/**
+ * The address of one of the tabs.
+ *
+ * @param group any word that the three tabs share, and no others
+ * @param query names the PeerServer as an invitation does, with its `?`; or is empty
+ */
+export const tabAddress = (group: string, name: TabName, query: string): string =>
+  `#/tabs/${group}/${name}${query}`;
+
+/**
+ * Opens as many of the other tabs as the browser allows. Call it during a press.
+ *
+ * @returns the address for this tab
+ */
+export function openOtherTabs(query: string): string {
+  const group = Math.random().toString(36).slice(2);
+  const [own, ...others] = tabNames;
+  // With an opener, a tab would share this one's process, and get a copy of its notes about seats.
+  for (const name of others) window.open(tabAddress(group, name, query), '_blank', 'noopener');
+  return tabAddress(group, own, query);
+}
+
+const messageSchema = v.variant('type', [
+  v.object({ type: v.picklist(['here', 'gone']), name: v.picklist(tabNames) }),
+  v.object({ type: v.literal('invitation'), address: v.string() }),
+]);
+
+export interface TabNews {
+  /** Another tab has opened or gone. `present` has all that are open, and this one. */
+  onPresent(present: readonly TabName[]): void;
+  onInvited(address: string): void;
+}
+
+/** One tab's end of the channel. If the browser refuses channels, it hears nothing. */
+export class TabGroup {
+  readonly #own: TabName;
+  #channel: ReturnType<typeof openChannel>;
+  /** After the invitation, each tab leaves this page for the room, and that is no news. */
+  #isInvited = false;
+
+  constructor(group: string, own: TabName, news: TabNews) {
+    const present = new Set([own]);
+    this.#own = own;
+    this.#channel = openChannel(`synod-tabs/${group}`);
+    this.#channel?.addEventListener('message', ({ data }) => {
+      if (!v.is(messageSchema, data)) return;
+      if (data.type === 'invitation') {
+        this.#isInvited = true;
+        return news.onInvited(data.address);
+      }
+      const isHere = data.type === 'here';
+      if (data.name === own || present.has(data.name) === isHere) return;
+      if (isHere) {
+        present.add(data.name);
+        // The newcomer has missed what this tab said before.
+        this.#tell({ type: 'here', name: own });
+      } else present.delete(data.name);
+      news.onPresent([...present]);
+    });
+    this.#tell({ type: 'here', name: own });
+  }
+
+  /** @param address the part of an invitation from `#` on */
+  invite(address: string): void {
+    this.#isInvited = true;
+    this.#tell({ type: 'invitation', address });
+  }
+
+  /** Call it also when the page is closed or reloaded: the others greet only a tab that they miss. */
+  close(): void {
+    if (!this.#isInvited) this.#tell({ type: 'gone', name: this.#own });
+    this.#channel?.close();
+    // A closed channel throws at every message.
+    this.#channel = null;
+  }
+
+  #tell(message: v.InferOutput<typeof messageSchema>): void {
+    this.#channel?.postMessage(message);
+  }
+}

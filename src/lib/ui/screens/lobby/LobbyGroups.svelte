@@ -1,0 +1,107 @@
+<script lang="ts">
+  import type { GroupLine } from './split.ts';
+  import type { LobbyActions } from './view.ts';
+  import ConfirmButton from '#ui/base/kit/ConfirmButton.svelte';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import { count } from '#ui/base/kit/words/amounts.ts';
+  import { shortList } from '#ui/base/kit/words/names.ts';
+
+  /** The big room while it is split: who is in which group, and the button that calls everybody back. */
+  interface Props {
+    readonly groups: readonly GroupLine[];
+    /** The names of people who are here and in no group. */
+    readonly left: readonly string[];
+    readonly facilitator: boolean;
+    readonly facilitatorName: string;
+    readonly actions: Pick<LobbyActions, 'callBack' | 'hrefOf'>;
+  }
+  const { groups, left, facilitator, facilitatorName, actions }: Props = $props();
+  const away = (group: GroupLine) => group.members.filter(({ here }) => !here).length;
+</script>
+
+<h2>Split into {count(groups.length, 'group')}</h2>
+{#if facilitator}
+  <ConfirmButton
+    label="Back to the big room"
+    confirm="Call everybody back?"
+    onConfirm={actions.callBack}
+    describedBy="call-note"
+  />
+  <p id="call-note" class="small soft">
+    Everybody leaves their group and comes here. Their replicas keep what they have on disk.
+  </p>
+{:else}
+  <p class="small" role="status">
+    {facilitatorName} has split the room, and will call everybody back. You were not in the draw, but
+    you can watch a group or join one.
+  </p>
+{/if}
+
+<ol>
+  {#each groups as group (group.code)}
+    <li class="stack tight">
+      <div class="head row wrap">
+        <h3>Group {group.number}</h3>
+        <span class="mono soft" translate="no">{group.code}</span>
+        <a class="button" href={actions.hrefOf(group, 'watch')} target="_blank" rel="noopener">
+          <Icon name="screen" size={16} />Watch<span class="unseen">group {group.number}</span>
+        </a>
+        {#if !facilitator}
+          <a class="button" href={actions.hrefOf(group, 'r')}>
+            <Icon name="right" size={16} />Join<span class="unseen">group {group.number}</span>
+          </a>
+        {/if}
+      </div>
+      <p>
+        {#each group.members as { name, here }, i (i)}
+          <span class="member" class:soft={facilitator && !here}>
+            {#if i === 0}<Icon name="crown" size={14} />{/if}{name}{i < group.members.length - 1
+              ? ','
+              : ''}
+          </span>
+        {/each}
+      </p>
+      {#if facilitator && away(group) > 0}
+        <p class="small tone-unknown">
+          {away(group)} not connected. This room’s link leads to the group, and later back here.
+        </p>
+      {/if}
+    </li>
+  {/each}
+</ol>
+
+{#if facilitator && left.length > 0}
+  <p class="small">
+    In no group: {shortList(left, 8)}. They see this list and can join a group.
+  </p>
+{/if}
+
+<style>
+  h2 {
+    font-size: var(--t-l);
+  }
+
+  ol {
+    display: grid;
+  }
+
+  li {
+    padding: var(--s3) 0;
+    border-top: 1px solid var(--line);
+  }
+
+  .head .mono {
+    flex: 1;
+  }
+
+  h3 {
+    font-size: var(--t-m);
+  }
+
+  .member {
+    display: inline-flex;
+    gap: 3px;
+    align-items: center;
+    margin-right: var(--s1);
+  }
+</style>

@@ -1,0 +1,162 @@
+<script lang="ts">
+  import { timingOf, type MeasuredPace } from '#protocols/shared/contract/timing.ts';
+  import type { RoomHeader } from '#ui/cluster/status/header.ts';
+  import type { LobbyMember } from '#ui/cluster/model/members.ts';
+  import { screenOf } from '#ui/cluster/protocols/registry.ts';
+  import {
+    deviceCells,
+    deviceNotes,
+    pairsOf,
+    pairWords,
+    proposedPace,
+    linkVerdictOf,
+    worstFirst,
+  } from './link-quality.ts';
+  import TripMatrix from './TripMatrix.svelte';
+
+  /** How well the devices reach each other, what would help, and the pace that suits them. */
+  interface Props {
+    readonly header: RoomHeader;
+    readonly members: readonly LobbyMember[];
+    readonly onAdopt: (pace: MeasuredPace) => void;
+  }
+  const { header, members, onAdopt }: Props = $props();
+
+  /** A larger table does not fit a phone. The worst pairs are shown instead. */
+  const tableMax = 7;
+  const worstShown = 5;
+  /** Closed sections are not drawn: with 31 members the table has a thousand cells. */
+  let [pairsOpen, devicesOpen] = $state([false, false]);
+
+  const pairs = $derived(pairsOf(members).filter(({ linked }) => linked || !header.relayed));
+  const verdict = $derived(linkVerdictOf(pairs));
+  const notes = $derived(deviceNotes(members));
+  const worst = $derived(worstFirst(pairs).slice(0, worstShown));
+  const proposal = $derived(proposedPace(pairs));
+  const pace = $derived(screenOf(header.protocol).terms.pace);
+  const adopted = $derived(
+    typeof header.profile !== 'string' && header.profile.tripMs === proposal?.tripMs,
+  );
+</script>
+
+<section class="stack" aria-label="Network between these devices">
+  <p role="status">
+    <span class="tone-{verdict.tone}">{verdict.text}</span>
+    {verdict.remedy}
+  </p>
+  {#each notes as note (note)}<p class="small soft">{note}</p>{/each}
+
+  {#if members.length <= tableMax}
+    <TripMatrix {members} {pairs} />
+  {:else}
+    <ol aria-label="The worst pairs" class="number">
+      {#each worst as pair (pair.a.id + pair.b.id)}
+        <li>
+          <strong>{pair.a.name} – {pair.b.name}</strong>
+          <span class="tone-{pair.tone}">{pairWords(pair)}</span>
+        </li>
+      {/each}
+    </ol>
+    <details bind:open={pairsOpen}>
+      <summary>All {pairs.length} pairs</summary>
+      {#if pairsOpen}<TripMatrix {members} {pairs} />{/if}
+    </details>
+  {/if}
+  <details bind:open={devicesOpen}>
+    <summary>What each device can do</summary>
+    {#if devicesOpen}
+      <table class="small">
+        <thead>
+          <tr>
+            <th scope="col">Device</th>
+            <th scope="col">WebRTC</th>
+            <th scope="col">Addresses</th>
+            <th scope="col">Late</th>
+            <th scope="col">Storage</th>
+          </tr>
+        </thead>
+        <tbody>
+          {#each members as member (member.id)}
+            {@const cells = deviceCells(member)}
+            <tr>
+              <th scope="row">{member.name}</th>
+              <td class:tone-fail={cells.webRtc === 'no'}>{cells.webRtc}</td>
+              <td>{cells.addresses}</td>
+              <td class="number">{cells.late}</td>
+              <td>{cells.storage}</td>
+            </tr>
+          {/each}
+        </tbody>
+      </table>
+    {/if}
+  </details>
+
+  <p class="small"><a href="#/preflight" target="_blank">Check this device</a></p>
+  {#if proposal !== null && header.facilitator}
+    <div class="proposal row wrap spread">
+      <p class="small number">
+        <strong>Measured pace.</strong>
+        {pace(timingOf(proposal))}
+      </p>
+      <button type="button" disabled={adopted} onclick={() => onAdopt(proposal)}>
+        {adopted ? 'In use' : 'Use these timeouts'}
+      </button>
+    </div>
+  {/if}
+</section>
+
+<style>
+  section {
+    padding-top: var(--s3);
+    border-top: 1px solid var(--line);
+  }
+
+  p span {
+    font-weight: var(--semibold);
+  }
+
+  li {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 var(--s2);
+    padding: var(--s1) 0;
+    border-top: 1px solid var(--line);
+  }
+
+  summary {
+    min-height: 32px;
+    font-size: var(--t-s);
+    line-height: 32px;
+    cursor: pointer;
+  }
+
+  details {
+    min-width: 0;
+    overflow: auto;
+  }
+
+  th,
+  td {
+    padding: 2px var(--s2) 2px 0;
+    vertical-align: top;
+    white-space: nowrap;
+  }
+
+  .proposal {
+    padding: var(--s2) var(--s3);
+    background: var(--raised);
+    border: 1px solid var(--line);
+    border-radius: var(--radius);
+  }
+
+  .proposal p {
+    flex: 1 1 14em;
+  }
+
+  @media (pointer: coarse) {
+    summary {
+      min-height: var(--touch);
+      line-height: var(--touch);
+    }
+  }
+</style>

@@ -1,0 +1,74 @@
+<script lang="ts">
+  import type { IconName } from '#ui/base/kit/icons.ts';
+  import type { LobbyMember } from '#ui/cluster/model/members.ts';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import { isDetour, linkTones, linkWords } from '#ui/cluster/model/link-words.ts';
+
+  /** One chip for each member. */
+  const { members }: { readonly members: readonly LobbyMember[] } = $props();
+
+  function iconOf({ facilitator, bot, wantsSeat }: LobbyMember): IconName {
+    if (facilitator) return 'crown';
+    return bot !== '' ? 'bot' : wantsSeat ? 'person' : 'screen';
+  }
+
+  function tags(member: LobbyMember): string {
+    const all = [
+      member.mine ? 'you' : '',
+      member.facilitator ? 'facilitator' : '',
+      member.bot,
+      member.wantsSeat ? '' : 'no seat',
+    ];
+    return all.filter((tag) => tag !== '').join(', ');
+  }
+</script>
+
+<ul class="wrap">
+  {#each members as member (member.id)}
+    <li class="row wrap" class:mine={member.mine} class:screen={!member.wantsSeat}>
+      <Icon name={iconOf(member)} size={16} />
+      <bdi class="name">{member.name}</bdi>
+      <span class="small soft">{tags(member)}</span>
+      {#if member.link !== null && (member.link.state !== 'up' || isDetour(member.link.path))}
+        <span class="small tone-{linkTones[member.link.state]}">{linkWords(member.link)}</span>
+      {/if}
+    </li>
+  {/each}
+</ul>
+
+<style>
+  li {
+    gap: 2px var(--s2);
+    max-width: 100%;
+    min-height: var(--touch);
+    padding: var(--s1) var(--s3);
+    background: var(--raised);
+    border: 1px solid var(--line-strong);
+    border-radius: 22px;
+    animation: arrive 240ms ease-out;
+  }
+
+  .screen {
+    border-style: dashed;
+  }
+
+  .mine {
+    border-color: var(--ink);
+    box-shadow: inset 0 0 0 1px var(--ink);
+  }
+
+  .name {
+    font-weight: var(--semibold);
+  }
+
+  .small:empty {
+    display: none;
+  }
+
+  @keyframes arrive {
+    from {
+      opacity: 0;
+      translate: 0 6px;
+    }
+  }
+</style>

@@ -1,0 +1,115 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { onOwnMachine } from '#ui/base/addresses/addresses.ts';
+  import { fit } from '#ui/base/kit/fit.ts';
+  import Qr from '#ui/base/kit/Qr.svelte';
+  import Slide from '#ui/cluster/stage/Slide.svelte';
+
+  /** The wall before the start: how to get in, and who has come. */
+  interface Props extends Record<'notes' | 'foot', Snippet> {
+    readonly code: string;
+    readonly url: string;
+    /** In the order of their arrival. */
+    readonly names: readonly string[];
+    /** How many have come, for a screen that does not know their names. */
+    readonly people?: number;
+  }
+  const { code, url, names, people = names.length, notes, foot }: Props = $props();
+
+  /** More never fit. */
+  const namesMax = 40;
+  /** Without its parameters, which get a line of their own. */
+  const address = $derived(url.replace(/#.*/, (hash) => hash.replace(/\?.*/, '')));
+  const newest = $derived(names.slice(-namesMax).toReversed());
+  const count = $derived(people === 1 ? '1 person has' : `${people} people have`);
+</script>
+
+<Slide isWall {notes} {foot}>
+  <div class="lobby">
+    <Qr text={url} label="QR code of {url}" />
+    <div class="words" {@attach fit}>
+      <h1 class="mono" translate="no" aria-label="Room code {[...code].join(' ')}">
+        {code.slice(0, 3)}<i></i>{code.slice(3)}
+      </h1>
+      <h2 class="number">{people === 0 ? 'Nobody has come yet' : `${count} come`}</h2>
+      <ul class="wrap" aria-label="Who has come, the newest first">
+        {#each newest as name, i (i)}
+          <li class="ellipsis" data-spare={-i}><bdi translate="no">{name}</bdi></li>
+        {/each}
+      </ul>
+    </div>
+    <div class="address">
+      <p class="mono" translate="no">
+        {address}<span class="soft">{url.slice(address.length)}</span>
+      </p>
+      {#if onOwnMachine(url)}
+        <p class="small tone-unknown">
+          Other devices cannot open this address. Open Synod at this machine’s network address.
+        </p>
+      {/if}
+    </div>
+  </div>
+</Slide>
+
+<style>
+  .lobby {
+    display: grid;
+    grid-template: minmax(0, 1fr) auto / min(66dvh, 42vw) minmax(0, 1fr);
+    gap: 0.6em 2em;
+    align-items: center;
+    min-height: 0;
+    padding: 1em var(--edge) 0.6em;
+  }
+
+  .words {
+    display: grid;
+    gap: 0.5em;
+    align-content: start;
+    height: min(100%, 66dvh);
+    overflow: hidden;
+  }
+
+  h1 {
+    font-size: 7em;
+    line-height: 1.15;
+    white-space: nowrap;
+  }
+
+  i {
+    margin-left: 0.28em;
+  }
+
+  h2 {
+    font-size: 1.7em;
+  }
+
+  ul {
+    gap: 0.3em;
+    font-size: max(1em, var(--fit, 1) * 1.3em);
+  }
+
+  li {
+    max-width: 100%;
+    padding-inline: 0.6em;
+    background: var(--sunken);
+    border-radius: 1em;
+  }
+
+  .address {
+    grid-column: span 2;
+    text-align: center;
+  }
+
+  .address .soft {
+    display: block;
+    font-size: var(--t-l);
+    font-weight: var(--regular);
+  }
+
+  .address .mono {
+    font-size: 1.9em;
+    font-weight: var(--bold);
+    line-height: 1.2;
+    overflow-wrap: anywhere;
+  }
+</style>

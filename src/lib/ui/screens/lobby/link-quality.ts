@@ -1,0 +1,187 @@
+/** How well the devices of a room are connected: every pair, a remedy for the worst, and a suitable pace. */
+import { tripMsMax, type MeasuredPace } from '#protocols/shared/contract/timing.ts';
+import type { LinkPath } from '#runtime/mesh/transport.ts';
+import type { DeviceReport } from '#runtime/room/entry/device.ts';
+import { pathWords } from '#ui/cluster/model/link-words.ts';
+import type { LobbyMember } from '#ui/cluster/model/members.ts';
+
+export type LinkTone = 'ok' | 'unknown' | 'fail';
+
+/** Two members; `a` stands before `b`. */
+export interface PairQuality {
+  readonly a: LobbyMember;
+  readonly b: LobbyMember;
+  /** The slower of the two ends' last round trips, in ms; `null`: not linked, or not measured yet. */
+  readonly tripMs: number | null;
+  /** The slowest recent round trip, at either end. */
+  readonly worstMs: number | null;
+  readonly path: LinkPath | null;
+  readonly linked: boolean;
+  readonly tone: LinkTone;
+}
+
+/** People do not notice shorter round trips. */
+const quickMs = 100;
+/** Slower than this, an election timeout of phones on Wi-Fi (1.5 s) is no longer ten round trips and a disk. */
+const slowMs = 130;
+/** From here on a room is hardly usable. */
+const badMs = 500;
+
+/** A proposal is rounded up to this step, so that it does not change while somebody presses it. */
+const stepMs = 5;
+
+type Measured = DeviceReport['links'][number];
+
+const told = (of: LobbyMember, about: LobbyMember): Measured | undefined =>
+  of.device?.links.find(({ peer }) => peer === about.id);
+
+function larger(...values: readonly (number | undefined)[]): number | null {
+  const known = values.filter((value) => value !== undefined);
+  return known.length === 0 ? null : Math.max(...known);
+}
+
+function pairOf(a: LobbyMember, b: LobbyMember): PairQuality {
+  const ofA = told(a, b);
+  const ofB = told(b, a);
+  const tripMs = larger(ofA?.tripMs, ofB?.tripMs);
+  const path = ofA?.path ?? ofB?.path ?? null;
+  const linked = a.linkedWith.includes(b.id) || b.linkedWith.includes(a.id);
+  const slow = tripMs !== null && tripMs >= badMs;
+  const tone: LinkTone =
+    !linked || slow ? 'fail' : path === 'relayed' || (tripMs ?? 0) > slowMs ? 'unknown' : 'ok';
+  return { a, b, tripMs, worstMs: larger(ofA?.worstMs, ofB?.worstMs), path, linked, tone };
+}
+
+/** Members without bots, which share the facilitator's device. That device counts as seated if it has bots. */
+export function devicesOf(members: readonly LobbyMember[]): readonly LobbyMember[] {
+  const seated = members.some(({ bot }) => bot !== '');
+  return members
+    .filter(({ bot }) => bot === '')
+    .map((one) => (seated && one.facilitator ? { ...one, wantsSeat: true } : one));
+}
+
+/** Every pair once, in the order of the members. */
+export const pairsOf = (members: readonly LobbyMember[]): readonly PairQuality[] =>
+  members.flatMap((a, i) => members.slice(i + 1).map((b) => pairOf(a, b)));
+
+/** The worst first: without a link, then through the server, then the slowest. */
+export const worstFirst = (pairs: readonly PairQuality[]): readonly PairQuality[] =>
+  [...pairs].sort((one, other) => badness(other) - badness(one));
+
+function badness({ linked, path, tripMs }: PairQuality): number {
+  if (!linked) return 2e6;
+  return (path === 'relayed' ? 1e6 : 0) + (tripMs ?? 0);
+}
+
+export interface LinkVerdict {
+  readonly tone: LinkTone;
+  readonly text: string;
+  /** What would help; empty if nothing is wrong. */
+  readonly remedy: string;
+}
+
+const hotspot =
+  'For a better link, put everybody on one phone’s hotspot, or start the server with a TURN server (ICE_SERVERS)';
+
+/** The room in a sentence, by its worst pair. */
+export function linkVerdictOf(pairs: readonly PairQuality[]): LinkVerdict {
+  const [worst] = worstFirst(pairs);
+  if (!worst) return { tone: 'unknown', text: 'Nobody else is here yet.', remedy: '' };
+  const names = `${worst.a.name} – ${worst.b.name}`;
+  const trip = worst.tripMs === null ? '' : ` (${worst.tripMs} ms)`;
+  const without = [worst.a, worst.b].find(({ device }) => device?.facts?.webRtc === false);
+  const browser =
+    without && `${without.name}’s browser does not support WebRTC, or blocks it. Try another.`;
+  if (!worst.linked) {
+    const remedy = browser ?? `${hotspot}. The server relays for them once it reaches both.`;
+    return { tone: 'fail', text: `${names}: not connected yet.`, remedy };
+  }
+  if (worst.path === 'relayed') {
+    const text = `${names} go through the server${trip}: ${without ? 'one has no WebRTC' : 'their network blocks direct links'}.`;
+    return { tone: 'unknown', text, remedy: browser ?? `It works as it is. ${hotspot}.` };
+  }
+  if (worst.tripMs !== null && worst.tripMs > slowMs) {
+    const text = `${names} is the slowest pair${trip}.`;
+    const remedy =
+      'Move closer to the access point, or use a phone’s hotspot. Or the facilitator can choose the measured timeouts.';
+    return { tone: worst.tone, text, remedy };
+  }
+  if (worst.tripMs === null) return { tone: 'ok', text: 'Measuring…', remedy: '' };
+  const quick =
+    worst.tripMs <= quickMs
+      ? 'All pairs are connected directly, and fast'
+      : 'All pairs are connected directly';
+  return { tone: 'ok', text: `${quick}: at worst ${names}${trip}.`, remedy: '' };
+}
+
+const namesShown = 4;
+
+function shortened(names: readonly string[]): string {
+  const more = names.length - namesShown;
+  const shown = names.slice(0, namesShown).join(', ');
+  return more > 0 ? `${shown} and ${more} more` : shown;
+}
+
+/** Problems of single devices, with remedies. */
+export function deviceNotes(members: readonly LobbyMember[]): readonly string[] {
+  const named = (which: (report: DeviceReport) => boolean): string =>
+    shortened(members.flatMap(({ name, device }) => (device && which(device) ? [name] : [])));
+  const late = named(({ lagMs }) => lagMs >= 1_000);
+  const insecure = named(({ facts }) => facts?.secure === false);
+  const notes = [
+    late && `Slow just now: ${late}. Close other tabs and programs there.`,
+    insecure &&
+      `Over plain http: ${insecure}. The screen may turn off and storage may be cleared; HTTPS fixes both.`,
+  ];
+  return notes.filter((note) => note !== '');
+}
+
+/** The pace for the slowest round trip between members who take a seat; `null` before it is measured. */
+export function proposedPace(pairs: readonly PairQuality[]): MeasuredPace | null {
+  const seated = pairs.filter(({ a, b }) => a.wantsSeat && b.wantsSeat);
+  const worst = larger(...seated.map(({ worstMs }) => worstMs ?? undefined));
+  if (worst === null) return null;
+  return { tripMs: Math.min(tripMsMax, Math.ceil(worst / stepMs) * stepMs) };
+}
+
+const pathMarks: Readonly<Record<LinkPath, string>> = {
+  memory: '',
+  direct: '',
+  stun: '',
+  turn: 'T',
+  relayed: 'R',
+  carried: '',
+};
+
+/** A cell of the table: `12`, `48 R`, `–`. R: relayed by the server; T: by a TURN server. */
+export function tripText({ linked, tripMs, path }: PairQuality): string {
+  if (!linked) return '–';
+  const mark = path === null ? '' : pathMarks[path];
+  return [tripMs === null ? '…' : String(tripMs), mark].filter((part) => part !== '').join(' ');
+}
+
+/** `48 ms, through the server, because no direct link works`: the cell in words. */
+export function pairWords({ linked, tripMs, path }: PairQuality): string {
+  if (!linked) return 'not connected';
+  const trip = tripMs === null ? 'measuring' : `${tripMs} ms`;
+  return path === null ? trip : `${trip}, ${pathWords[path]}`;
+}
+
+/** What one device can do, cell by cell. */
+export function deviceCells({ device }: LobbyMember): {
+  readonly webRtc: string;
+  readonly addresses: string;
+  readonly late: string;
+  readonly storage: string;
+} {
+  const facts = device?.facts ?? null;
+  const addresses = facts?.candidates.map((kind) => candidateWords[kind]).join(', ') ?? '…';
+  return {
+    webRtc: facts === null ? '…' : facts.webRtc ? 'yes' : 'no',
+    addresses: addresses === '' ? 'none' : addresses,
+    late: device === null ? '…' : `${device.lagMs} ms`,
+    storage: facts === null ? '…' : facts.persisted ? 'kept' : 'clearable',
+  };
+}
+
+const candidateWords = { host: 'own', srflx: 'STUN', relay: 'TURN' } as const;

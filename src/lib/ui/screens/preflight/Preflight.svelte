@@ -1,0 +1,109 @@
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { DeviceCheck } from './device-check.svelte.ts';
+  import Page from '#ui/base/site/Page.svelte';
+
+  /** Checks of this device before a workshop. Each line says what would help. */
+  const preflight = new DeviceCheck();
+  const { checks, summary, running } = $derived(preflight);
+  onMount(() => void preflight.run());
+
+  const marks = {
+    ok: 'works',
+    unknown: 'works less well',
+    fail: 'fails',
+    waiting: 'looking',
+  } as const;
+  const signs = { ok: '✓', unknown: '!', fail: '✗', waiting: '…' } as const;
+</script>
+
+<Page
+  title="Check this device"
+  section="rooms"
+  lead="Can this browser be a replica in this network? Try it before a workshop."
+>
+  <p class="summary tone-{summary.tone}" role="status">{summary.text}</p>
+
+  <ul class="surface">
+    {#each checks as { title, tone, text, remedy } (title)}
+      <li>
+        <span class="sign wash-{tone}" aria-hidden="true">{signs[tone]}</span>
+        <h2>{title}<span class="unseen">: {marks[tone]}</span></h2>
+        <p>
+          {text}
+          {#if remedy !== ''}<span class="remedy">{remedy}</span>{/if}
+        </p>
+      </li>
+    {/each}
+  </ul>
+
+  <div class="again row loose wrap">
+    <button type="button" disabled={running} onclick={() => void preflight.run()}>
+      {running ? 'Looking…' : 'Look again'}
+    </button>
+    <p class="small soft">
+      To test the links between devices, start a room and let the others join. The lobby shows a
+      table of round trips.
+    </p>
+  </div>
+</Page>
+
+<style>
+  ul {
+    margin-block: var(--s4);
+  }
+
+  .summary {
+    font-size: var(--t-l);
+    font-weight: var(--semibold);
+  }
+
+  li {
+    display: grid;
+    grid-template-columns: 24px 9em minmax(0, 1fr);
+    gap: var(--s1) var(--s3);
+    align-items: baseline;
+    padding: var(--s3) var(--s4);
+  }
+
+  li + li {
+    border-top: 1px solid var(--line);
+  }
+
+  h2 {
+    font-size: var(--t-m);
+  }
+
+  .sign {
+    width: 24px;
+    height: 24px;
+    border-radius: 50%;
+    font-size: var(--t-s);
+    font-weight: var(--bold);
+    line-height: 24px;
+    text-align: center;
+  }
+
+  .wash-waiting {
+    color: var(--ink-soft);
+    background: var(--sunken);
+  }
+
+  .remedy {
+    font-weight: var(--semibold);
+  }
+
+  .again p {
+    flex: 1 1 16em;
+  }
+
+  @media (--narrow) {
+    li {
+      grid-template-columns: 24px minmax(0, 1fr);
+    }
+
+    li p {
+      grid-column: 2;
+    }
+  }
+</style>

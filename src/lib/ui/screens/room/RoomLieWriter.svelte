@@ -1,0 +1,39 @@
+<script lang="ts">
+  import { isBuiltIn } from '#protocols/registry.ts';
+  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import type { RoomActions, RoomView } from './view.ts';
+
+  /** Loads the editor for a lie of this tab's replica. */
+  interface Props {
+    readonly view: RoomView;
+    readonly actions: Pick<RoomActions, 'perform'>;
+    readonly onClose: () => void;
+  }
+  const { view, actions, onClose }: Props = $props();
+  const { epoch, protocol, switches } = $derived(view.header);
+  const liar = $derived(view.forensics?.liar);
+</script>
+
+{#await import('#features/own-code/ui/own-lie/LieSheet.svelte')}
+  <Sheet title="Write your own lie" {onClose}><p role="status">Loading the editor…</p></Sheet>
+{:then { default: LieSheet }}
+  {#key epoch}
+    {#if liar && isBuiltIn(protocol)}
+      <LieSheet
+        {protocol}
+        {switches}
+        {liar}
+        onBehave={(behaviours) => actions.perform({ type: 'behave', behaviours })}
+        {onClose}
+      />
+    {:else}
+      <Sheet title="Write your own lie" {onClose}>
+        <p>In this epoch, you have no replica that can lie. Your text is saved.</p>
+      </Sheet>
+    {/if}
+  {/key}
+{:catch}
+  <Sheet title="Write your own lie" {onClose}>
+    <p role="alert">The editor could not be loaded. Check your network, and reload the page.</p>
+  </Sheet>
+{/await}

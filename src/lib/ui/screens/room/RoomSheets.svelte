@@ -1,0 +1,75 @@
+<script lang="ts" module>
+  import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+  import type { SheetKind } from '#ui/panels/layout/RoomTools.svelte';
+
+  export type OpenSheet =
+    | { readonly kind: SheetKind }
+    | { readonly kind: 'seat'; readonly seat: ReplicaId };
+</script>
+
+<script lang="ts">
+  import AnswersCheck from '#ui/cluster/measure/AnswersCheck.svelte';
+  import Invite from '#ui/screens/lobby/Invite.svelte';
+  import Legend from '#ui/cluster/stage/legend/Legend.svelte';
+  import MessageCounts from '#ui/cluster/measure/MessageCounts.svelte';
+  import type { RoomView, RoomActions } from './view.ts';
+  import type { SeatView } from '#ui/cluster/model/seat.ts';
+  import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import SeatSheet from '#ui/cluster/stage/SeatSheet.svelte';
+  import SpaceTime from '#ui/cluster/diagram/SpaceTime.svelte';
+  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import { getLookBack } from '#ui/cluster/time/context.ts';
+  import VitalsPanel from '#ui/cluster/measure/VitalsPanel.svelte';
+
+  /** The sheet that is open over the room, if any. */
+  interface Props {
+    readonly sheet: OpenSheet | null;
+    readonly view: RoomView;
+    /** As the stage shows them, now or in the past. */
+    readonly seats: readonly SeatView[];
+    readonly actions: Pick<RoomActions, 'inquire' | 'findStep'>;
+    readonly onClose: () => void;
+  }
+  const { sheet, view, seats, actions, onClose }: Props = $props();
+  const seat = $derived(
+    sheet?.kind === 'seat' ? seats.find((one) => one.id === sheet.seat) : undefined,
+  );
+  const room = roomProtocol();
+  const lookBack = getLookBack();
+
+  function show(moment: number) {
+    lookBack().show(moment);
+    onClose();
+  }
+</script>
+
+{#if sheet?.kind === 'invite'}
+  <Sheet title="Invite" {onClose}>
+    <Invite code={view.header.code} url={view.header.inviteUrl} tabUrl={view.header.tabUrl} />
+  </Sheet>
+{:else if sheet?.kind === 'legend'}
+  <Legend {onClose} />
+{:else if sheet?.kind === 'measured' || sheet?.kind === 'answers'}
+  <Sheet title="Measured in this room" {onClose} wide>
+    {#if view.counts && sheet.kind === 'measured'}<MessageCounts counts={view.counts} />{/if}
+    {#if !room.screen.instances}<AnswersCheck
+        inquiry={view.inquiry}
+        hasLocalReads={view.header.ways.includes('local')}
+        onInquire={actions.inquire}
+        onShow={show}
+      />{/if}
+  </Sheet>
+{:else if sheet?.kind === 'steps' && view.steps}
+  <Sheet title="Steps and messages" {onClose} full>
+    <SpaceTime steps={view.steps} {view} findStep={actions.findStep} {onClose} />
+  </Sheet>
+{:else if sheet?.kind === 'vitals'}
+  <VitalsPanel
+    vitals={view.vitals}
+    seats={view.seats}
+    signaling={view.header.signaling}
+    {onClose}
+  />
+{:else if seat}
+  <SeatSheet {seat} {seats} quorum={view.header.quorum} {onClose} />
+{/if}

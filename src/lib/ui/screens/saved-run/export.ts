@@ -1,0 +1,26 @@
+/** Files that a person can save. */
+import type { RunLine } from '#runtime/room/recording/lines.ts';
+import { savedRun, type SaveOptions } from '#runtime/room/recording/saved-run.ts';
+import type { RoomSession } from '#runtime/room/session.ts';
+import { download } from '#ui/base/kit/download.ts';
+
+/** Saves what was signed in this epoch, for `npm run verify`. Does nothing if the protocol signs nothing. */
+export async function saveTranscript({ forensics, gossip, options }: RoomSession): Promise<void> {
+  const { newest } = gossip.keeper;
+  const text = newest && (await forensics.transcript(newest));
+  if (text === null) return;
+  const epoch = newest?.charter.genesis?.genesis.epoch ?? 0;
+  const file = new Blob([text], { type: 'application/x-ndjson' });
+  download(file, `synod-${options.code}-epoch-${epoch}.ndjson`);
+}
+
+/** Saves recordings for the page *Rooms* and for `npm run replay`. Resolves to those that are missing. */
+export async function saveRun(
+  session: RoomSession,
+  options: SaveOptions,
+): Promise<RunLine['missing']> {
+  const { file, missing } = await savedRun(session, options);
+  const name = `synod-${options.anonymous ? 'anonymous' : session.options.code}.run.gz`;
+  download(new Blob([file], { type: 'application/gzip' }), name);
+  return missing;
+}

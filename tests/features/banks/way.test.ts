@@ -1,0 +1,206 @@
+/** The way between the banks, against members who lie or flood, and the room's time. */
+import { expect, test } from 'vitest';
+import {
+  abortText,
+  accountCharacters,
+  accountKey,
+  accountOf,
+  accountText,
+  openText,
+  recordKey,
+  recordText,
+  versionsKept,
+  type Account,
+} from '#features/banks/program/texts.ts';
+import type { ProgramCommand } from '#protocols/shared/programs/program.ts';
+import { bankingLimits } from '#features/banks/device/messages.ts';
+import { RoomTime } from '#features/banks/device/room-time.ts';
+import { destinationOf, Way, wayLimits, type KnownEpochs } from '#features/banks/device/way.ts';
+import { present } from '../../setup/present.ts';
+
+const ledger = { number: 7, accounts: 64 };
+const account = accountKey(7, 1);
+const record = recordKey(7, '1-abc');
+const revision = (number: number, change: Partial<Account> = {}): string =>
+  present(accountText({ revision: number, hold: null, versions: [[0, 100]], ...change }));
+const held = (number: number, transfer = '0-abc', amount = 10): string =>
+  revision(number, { hold: { transfer, amount } });
+const paid = (number: number, balance: number): string =>
+  revision(number, {
+    versions: [
+      [0, 100],
+      [9, balance],
+    ],
+  });
+const get = (key: string): ProgramCommand => ({ op: 'get', key });
+const cas = (key: string, expected: string | null, value: string): ProgramCommand => ({
+  op: 'cas',
+  key,
+  expected,
+  value,
+});
+const commit = recordText({ state: 'commit', timestamp: 5 });
+
+function openWay(carriers: readonly number[] = [1, 3], disk = { kept: [] as KnownEpochs }) {
+  const errands: { carrier: number; id: number }[] = [];
+  const answers: (string | null)[] = [];
+  const time = { now: 0 };
+  const way = new Way({
+    ledger,
+    firstId: 0,
+    now: () => time.now,
+    carriersOf: () => carriers,
+    say: (carrier, { id }) => errands.push({ carrier, id }),
+    kept: disk.kept,
+    keep: (epochs) => (disk.kept = epochs),
+  });
+  const ask = (sender: number): void =>
+    way.carry(sender, get(account), ({ value }) => answers.push(value));
+  const answer = (from: number, id: number, epoch = { number: 1, isCarried: false }): void => {
+    const result = { ok: true, value: `from ${from}` } as const;
+    way.onAnswer(from, { type: 'bankAnswer', ledger: 7, id, result, epoch });
+  };
+  return { way, errands, answers, time, ask, answer };
+}
+
+test('[SH2] the way carries what tellers, helpers and auditors need', () => {
+  const commands = [
+    get(account),
+    get(record),
+    cas(account, null, held(1)),
+    cas(account, held(4), revision(5)),
+    cas(account, held(4, '1-abc', -10), paid(5, 90)),
+    cas(record, openText, abortText),
+  ];
+  expect(commands.map((command) => destinationOf(command, ledger, 0))).toEqual([1, 1, 1, 1, 1, 1]);
+});
+
+test.each([
+  ['another key', get('lunch')],
+  ['another ledger', get(accountKey(6, 1))],
+  ['an account of nobody', get(accountKey(7, 65))],
+  ['another spelling of a key', get('bank/7/account/01')],
+  ['free text', cas(account, null, 'rude words')],
+  ['text behind an account', cas(account, null, `${revision(1).trim()} rude`)],
+  ['an older revision', cas(account, revision(5), revision(4))],
+  ['a key of the own bank', get(accountKey(7, 2))],
+  ['a balance without a hold', cas(account, null, paid(1, 0))],
+  ['another balance than the hold gives', cas(account, held(4), paid(5, 0))],
+  ['a hold that takes money', cas(account, null, held(1, '0-abc', -10))],
+  ['a hold of another amount', cas(account, null, held(1, '0-abc', 9_000))],
+  ['a hold in the name of another', cas(account, null, held(1, '2-abc'))],
+  ['a hold in the place of another', cas(account, held(4, '2-abc'), held(5))],
+  ['a new record', cas(record, null, abortText)],
+  ['a commit', cas(record, openText, commit)],
+  ['a second decision', cas(record, commit, abortText)],
+])('[SH2] the way does not carry %s', (_, command) => {
+  expect(destinationOf(command, ledger, 0)).toBeNull();
+});
+
+test('[SH2] a sender who floods gets its share, and the next sender is served', () => {
+  const { errands, ask } = openWay();
+  for (let i = 0; i < 1_000; i++) ask(0);
+  ask(2);
+  expect(errands).toHaveLength(wayLimits.commandsPerSender + 1);
+});
+
+test('[SH2] many senders together cannot flood one carrier', () => {
+  const { errands, ask, time } = openWay([1]);
+  const flood = (): number => {
+    for (let i = 0; i < 1_000; i++) ask((2 * i) % 64);
+    return errands.length;
+  };
+  expect(flood()).toBe(wayLimits.errandsPerCarrier);
+  time.now = 1_000;
+  expect(flood()).toBe(wayLimits.openPerCarrier);
+  time.now = wayLimits.openMs;
+  expect(flood()).toBeGreaterThan(wayLimits.openPerCarrier);
+});
+
+test('[SH2] a silent carrier is passed over, and only the carrier who was asked can answer, once', () => {
+  const { errands, answers, ask, answer } = openWay();
+  ask(0);
+  ask(0);
+  for (const from of [1, 3, 3]) answer(from, 1);
+  ask(0);
+  expect(errands.map(({ carrier }) => carrier)).toEqual([1, 3, 3]);
+  expect(answers).toEqual(['from 3']);
+});
+
+test('[SH2] a repeated command avoids the silent carrier, even if the other one is busier', () => {
+  const { errands, ask, answer, time } = openWay();
+  ask(0);
+  time.now = 4_000;
+  for (let i = 0; i < 3; i++) ask(0);
+  answer(3, 1);
+  expect(errands.map(({ carrier }) => carrier)).toEqual([1, 3, 3, 3]);
+});
+
+test('[SH2] a bank is silent from five seconds without an answer until the next one', () => {
+  const { way, ask, answer, time } = openWay();
+  ask(0);
+  time.now = 5_001;
+  expect([way.conditionOf(0), way.conditionOf(1)]).toEqual(['sound', 'silent']);
+  answer(1, 0);
+  expect(way.conditionOf(1)).toBe('sound');
+});
+
+test.each([
+  [{ number: 2, isCarried: true }, 'sound'],
+  [{ number: 2, isCarried: false }, 'emptied'],
+  [{ number: 3, isCarried: true }, 'emptied'],
+])('[SH5] after epoch 1, an answer from %o means that the bank is %s', (epoch, condition) => {
+  const { way, answers, ask, answer } = openWay([1]);
+  ask(0);
+  answer(1, 0);
+  ask(0);
+  answer(1, 1, epoch);
+  expect(way.conditionOf(1)).toBe(condition);
+  expect(answers).toHaveLength(condition === 'sound' ? 2 : 1);
+});
+
+test('[SH5] one of two carriers cannot end the step, and carries nothing after it has tried', () => {
+  const { way, errands, answers, ask, answer } = openWay();
+  const empty = { number: 2, isCarried: false };
+  way.onEpoch(1, { number: 0, isCarried: false });
+  ask(0);
+  answer(1, 0, empty);
+  ask(0);
+  answer(3, 1);
+  expect(errands.map(({ carrier }) => carrier)).toEqual([1, 3]);
+  expect([answers, way.conditionOf(1)]).toEqual([['from 3'], 'sound']);
+  way.onEpoch(3, empty);
+  expect(way.conditionOf(1)).toBe('emptied');
+});
+
+test('[SH5] after a reload of the hub, an empty bank is still empty, and one liar still cannot say so', () => {
+  const disk = { kept: [] };
+  const empty = { number: 2, isCarried: false };
+  const before = openWay([1, 3], disk).way;
+  for (const from of [1, 3]) before.onEpoch(from, { number: 1, isCarried: false });
+  before.onEpoch(1, empty);
+  const { way, errands, ask } = openWay([1], disk);
+  way.onEpoch(1, empty);
+  ask(0);
+  expect([errands, way.conditionOf(1)]).toEqual([[], 'sound']);
+  way.onEpoch(3, { number: 3, isCarried: true });
+  expect(way.conditionOf(1)).toBe('emptied');
+});
+
+test('[SH6] the largest account is as long as the smallest, and fits the way', () => {
+  const hold = { transfer: `63-${'z'.repeat(18)}`, amount: -999_999 };
+  const versions = Array.from({ length: versionsKept }, () => [9_999_999_999, -999_999] as const);
+  const largest = { revision: 999_999_999, hold, versions };
+  expect(accountOf(accountText(largest))).toEqual(largest);
+  expect(accountText(largest)).toHaveLength(revision(1).length);
+  expect(bankingLimits.textCharactersMax).toBe(accountCharacters);
+});
+
+test('[SH14] the shortest round trip counts, until the own clock has stood still', () => {
+  const time = new RoomTime();
+  time.add(0, 1_005, 10);
+  time.add(100, 1_190, 200);
+  expect(time.best).toEqual({ differenceMs: 1_000, errorMs: 6 });
+  time.add(300, 61_320, 340);
+  expect(time.best).toEqual({ differenceMs: 61_000, errorMs: 21 });
+});

@@ -1,0 +1,89 @@
+/** Node has no `localStorage`, so every note is refused here, and lasts as long as the page. Real storage: `e2e/code`. */
+import { beforeEach, expect, test } from 'vitest';
+import { browserNotes, tabNotes } from '#runtime/tab/storage/site-data.ts';
+import { Draft } from '#features/own-code/ui/editor/draft.svelte.ts';
+import { sourceInFile } from '#features/own-code/ui/editor/files.ts';
+import { draftKey, storedDraft } from '#features/own-code/ui/editor/stored.ts';
+import { present } from '../../../../setup/present.ts';
+
+const open = (): Draft => new Draft('test', '// first');
+const earlierOf = (draft: Draft): string[] => draft.earlier.map(({ source }) => source);
+
+function draftWith(source: string): Draft {
+  const draft = open();
+  draft.edit(source);
+  return draft;
+}
+
+beforeEach(() => {
+  for (const notes of [browserNotes, tabNotes]) notes.drop(draftKey('test'));
+});
+
+test('an edit is there for the next page, and a refused one is not called saved', () => {
+  expect(storedDraft('test')).toBeNull();
+  expect(draftWith('mine').isSaved).toBe(false);
+  expect(open()).toMatchObject({ source: 'mine', isSaved: false, earlier: [] });
+});
+
+test('a replaced text is kept, and bringing it back keeps the other one', () => {
+  const draft = draftWith('mine');
+  draft.replace('a file', 'foreign');
+  expect(earlierOf(draft)).toEqual(['mine']);
+  draft.restore(present(draft.earlier[0]));
+  expect([draft.source, draft.isForeign, earlierOf(draft)]).toEqual(['mine', false, ['a file']]);
+  draft.restore(present(draft.earlier[0]));
+  expect(draft.isForeign).toBe(true);
+});
+
+test('pasting over a long text keeps it, and typing in it keeps nothing', () => {
+  const long = 'line\n'.repeat(200);
+  const draft = draftWith(long);
+  draft.edit(`a${long}`);
+  expect(draft.earlier).toEqual([]);
+  draft.edit('short');
+  expect(earlierOf(draft)).toEqual([`a${long}`]);
+});
+
+test('a link stores nothing until it is edited, and then stays foreign until a press', () => {
+  const draft = draftWith('mine');
+  draft.visit('theirs');
+  expect([draft.source, open().source]).toEqual(['theirs', 'mine']);
+  draft.edit('theirs!');
+  expect(open()).toMatchObject({ source: 'theirs!', isForeign: true });
+  expect(earlierOf(draft)).toEqual(['mine']);
+  draft.allow();
+  expect(open().isForeign).toBe(false);
+});
+
+test('a tab that has missed the edit of another one keeps that text', () => {
+  const sleeper = draftWith('old');
+  open().edit('newer');
+  sleeper.edit('old!');
+  expect([open().source, earlierOf(open())]).toEqual(['old!', ['newer']]);
+});
+
+test('a passed stage belongs to the text that passed', () => {
+  const draft = draftWith('right');
+  draft.pass('1');
+  expect([draft.standing('1'), draft.standing('2')]).toEqual(['passed', 'open']);
+  draft.edit('changed');
+  expect(open().standing('1')).toBe('passedEarlier');
+  expect(storedDraft('test')).toMatchObject({ passed: [] });
+  draft.edit('right');
+  expect(storedDraft('test')).toMatchObject({ passed: ['1'] });
+});
+
+test('the text of a link takes no stage away from the own text, also if its check ends late', () => {
+  const draft = draftWith('mine');
+  draft.pass('1');
+  draft.visit('theirs');
+  draft.endVisit();
+  draft.pass('1', 'theirs');
+  expect(storedDraft('test')).toMatchObject({ source: 'mine', passed: ['1'] });
+});
+
+test('a file must be a text of moderate size', async () => {
+  await expect(sourceInFile(new Blob(['a\r\nb']))).resolves.toBe('a\nb');
+  await expect(sourceInFile(new Blob(['a\0']))).rejects.toThrow('no text');
+  await expect(sourceInFile(new Blob([new Uint8Array(300_000)]))).rejects.toThrow('more than');
+});

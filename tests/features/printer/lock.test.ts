@@ -1,0 +1,55 @@
+/** The lock's program across epochs, which the simulator does not have. */
+import { expect, test } from 'vitest';
+import { PageProgram, type PageInput } from '#features/printer/program/page.ts';
+import { lockRules } from '#features/printer/program/rules.ts';
+import type { ProgramEvent } from '#protocols/shared/programs/program.ts';
+
+const holder = '00000000.a';
+const mine = `${holder} 8 0`;
+
+/** A program whose take of `free 7` is in flight since 0. */
+function taking() {
+  const program = new PageProgram({ key: 'k', holder, ttl: 10_000, rules: lockRules });
+  const sent = (now: number, event: ProgramEvent<PageInput>) =>
+    program
+      .step(event, { now, timeOfDay: 0, random: 0 })
+      .flatMap((effect) => (effect.type === 'send' ? effect.command : []));
+  sent(0, { type: 'input', input: { type: 'seen', key: 'k', text: 'free 7' } });
+  const take = sent(0, {
+    type: 'input',
+    input: { type: 'print', isLocked: true, waitsAtRandom: true },
+  });
+  expect(take).toEqual([{ op: 'cas', key: 'k', expected: 'free 7', value: mine }]);
+  return { lock: program.lock, sent };
+}
+
+test('[LK7] an epoch carries a take whose answer was lost, and the lease counts from its sending', () => {
+  const { lock, sent } = taking();
+  expect(sent(900, { type: 'epoch', isEmpty: false })).toEqual([{ op: 'get', key: 'k' }]);
+  sent(1_000, { type: 'answer', id: 2, result: { ok: true, value: mine } });
+  expect(lock.leaseAt(1_000)).toEqual({ token: 8, until: 8_000 });
+});
+
+test('[LK7] an empty epoch ends the lease at once', () => {
+  const { lock, sent } = taking();
+  sent(100, { type: 'answer', id: 1, result: { ok: true, value: mine } });
+  expect(lock.leaseAt(100)).toEqual({ token: 8, until: 8_000 });
+  sent(200, { type: 'epoch', isEmpty: true });
+  expect(lock.leaseAt(200)).toBeNull();
+});
+
+test('[LK7] a mismatch on a renewal ends the lease at once', () => {
+  const { lock, sent } = taking();
+  sent(100, { type: 'answer', id: 1, result: { ok: true, value: mine } });
+  expect(sent(2_500, { type: 'timer', timer: 'lock' })).toMatchObject([{ value: `${holder} 8 1` }]);
+  const result = { ok: false, error: 'cas-mismatch', value: '11111111.b 9 0' } as const;
+  sent(2_600, { type: 'answer', id: 2, result });
+  expect(lock.leaseAt(2_600)).toBeNull();
+});
+
+test('a refused command is followed by a read after a pause, not by a storm of commands', () => {
+  const { sent } = taking();
+  const result = { ok: false, error: 'state-full', value: null } as const;
+  expect(sent(100, { type: 'answer', id: 1, result })).toEqual([]);
+  expect(sent(1_100, { type: 'timer', timer: 'lock' })).toEqual([{ op: 'get', key: 'k' }]);
+});

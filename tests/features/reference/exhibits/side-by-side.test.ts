@@ -1,0 +1,192 @@
+/** The same script under several protocols: every figure is measured, and its link plays the same run. */
+import { describe, expect, test } from 'vitest';
+import { lessonNamed } from '#features/workshop/lessons/content/index.ts';
+import { variantNamed } from '#protocols/shared/checking/harness.ts';
+import { compared, protocolNamed, type ProtocolName } from '#protocols/registry.ts';
+import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
+import { scriptIn } from '#runtime/simulator/scripts/script-link.ts';
+import { measure, type Measures } from '#features/reference/exhibits/comparison/comparison.ts';
+import { faults } from '#features/reference/exhibits/comparison/faults.ts';
+import { galleries } from '#ui/screens/alone/scenarios.ts';
+import {
+  comparisonAddress,
+  columnOf,
+  comparable,
+  comparisonAt,
+  rowTitles,
+} from '#features/reference/exhibits/comparison/side-by-side.ts';
+import { decisionColumn } from '#features/reference/exhibits/comparison/single-decisions.ts';
+import { isFullSize, size } from '../../../setup/size.ts';
+
+async function measureAnew(name: ProtocolName, path: string, bug: string | null) {
+  const harness = await protocolNamed(name).harness();
+  const { create } = variantNamed(harness, bug) ?? harness;
+  const work = measure({ ...harness, create }, { ...comparisonAt(path), seed: 1 });
+  for (let next = work.next(); ; next = work.next()) if (next.done) return next.value;
+}
+
+const runs = new Map<string, Promise<Measures>>();
+
+/** Several tests read the same run, which is measured only once. */
+function measured(name: ProtocolName, path: string, bug: string | null = null): Promise<Measures> {
+  const key = `${name} ${path} ${bug}`;
+  const run = runs.get(key) ?? measureAnew(name, path, bug);
+  runs.set(key, run);
+  return run;
+}
+
+const cellOf = (run: Measures, title: string) =>
+  columnOf([run])[rowTitles.findIndex((row) => row.title === title)];
+
+const allHeld = { invariants: true, linearizable: true, judged: true, answered: true, equal: true };
+
+test.each(size<readonly ProtocolName[]>({ quick: ['raft'], full: comparable }))(
+  '%s keeps its promises when the leader crashes',
+  async (name) => {
+    const { held, stop } = await measured(name, 'leader-crashes/4');
+    expect(held).toEqual(allHeld);
+    expect(stop.ticks).toBeLessThan(10_000);
+  },
+);
+
+const costs = [
+  ['raft', 8, 16],
+  ['multipaxos', 8, 12],
+  ['vr', 8, 12],
+  ['zab', 12, 12],
+] as const;
+
+test.each(size({ quick: costs.slice(0, 1), full: [...costs] }))(
+  '%s sends %i messages for a command in a stream, and %i for a single one',
+  async (name, streamed, alone) => {
+    expect(compared).toContain(name);
+    const run = await measured(name, 'leader-crashes/5');
+    expect(cellOf(run, 'Messages for a command in a stream')?.text).toBe(`${streamed}`);
+    expect(cellOf(run, 'Messages for a single command')?.text).toBe(`${alone}`);
+    expect(cellOf(run, 'Delays for that command')).toMatchObject({
+      text: '2 delays',
+      parts: ['All replicas: 3 delays'],
+    });
+    expect(cellOf(run, 'Leader')?.text).toMatch(/^\w+, then \w+$/);
+    expect(run.stop.ticks).toBeGreaterThan(1_500);
+    expect(run.stop.ticks).toBeLessThan(4_000);
+  },
+);
+
+if (isFullSize) {
+  test('[HBS5] while whoever leads is slow, PBFT only changes views, and HoneyBadger goes on', async () => {
+    const href = '#/compare/slow-leader/4/pbft,honeybadger';
+    expect(comparisonAddress(comparisonAt(href.replace('#/compare/', '')))).toBe(href);
+    expect(lessonNamed('nobody-to-slow-down')?.more?.href).toBe(href);
+    expect(JSON.stringify(await galleries())).toContain(href);
+    const pbft = await measured('pbft', 'slow-leader/4');
+    const badger = await measured('honeybadger', 'slow-leader/4');
+    expect([pbft.held, badger.held]).toEqual([allHeld, allHeld]);
+    expect(pbft.stop.ticks).toBeGreaterThan(9_000);
+    expect(pbft.extra.byName['NEW-VIEW']).toBeGreaterThanOrEqual(2 * 3);
+    expect(pbft.meanwhile.commands).toBeLessThan(10);
+    expect(badger.meanwhile.commands).toBeGreaterThan(50);
+  });
+}
+
+if (isFullSize) {
+  test('[NCS2] without consensus both buyers get the car at once; under Raft one waits, and is refused', async () => {
+    expect(cellOf(await measured('noconsensus', 'last-car/3'), 'What held')).toMatchObject({
+      text: 'Not all',
+      parts: [
+        'No order explains the answers: they are not linearizable',
+        expect.stringMatching(/smaller side got the car after 0\.\d s/),
+        expect.stringMatching(/larger side got the car after 0\.\d s/),
+      ],
+    });
+    const { held, buyers } = await measured('raft', 'last-car/3');
+    expect(held).toEqual(allHeld);
+    expect(buyers.map(({ hasCar }) => hasCar)).toEqual([false, true]);
+    expect(buyers[0]?.waitedTicks).toBeGreaterThanOrEqual(10_000);
+  });
+
+  const ordered = comparable.filter((name) => !protocolNamed(name).isUnordered);
+  test.each(ordered)('%s sells the last car once', async (name) => {
+    const { held, buyers } = await measured(name, 'last-car/4');
+    expect(held).toEqual(allHeld);
+    expect(buyers.filter(({ hasCar }) => hasCar)).toHaveLength(1);
+  });
+}
+
+describe('the scripts, under Raft', () => {
+  test.each([
+    ['no-fault/3', 100, 100],
+    ['follower-crashes/3', 100, 100],
+    ['partition/3', 1_500, 5_000],
+    ['power-cut/3', 2_500, 6_000],
+    // No majority is left.
+    ['two-crash/3', 10_000, 15_000],
+  ])('%s stops for %i to %i ms', async (path, least, most) => {
+    const { held, stop } = await measured('raft', path);
+    expect(held).toEqual(allHeld);
+    expect(stop.ticks).toBeGreaterThanOrEqual(least);
+    expect(stop.ticks).toBeLessThanOrEqual(most);
+  });
+
+  test('a planted bug shows in what held', async () => {
+    const run = await measured('raft', 'power-cut/3', 'entries-not-persisted');
+    expect(cellOf(run, 'What held')).toMatchObject({ text: 'Not all', tone: 'fail' });
+  });
+
+  test('the link of the longest stop opens the same run where the stop begins', async () => {
+    const run = await measured('raft', 'leader-crashes/3');
+    const [, , version = '', code = ''] = cellOf(run, 'Longest stop')?.href?.split('/') ?? [];
+    const { script } = scriptIn(version, code);
+    const playback = playbackOf(script, await protocolNamed('raft').harness());
+    playback.simulation.start();
+    const commitsBefore = (at: number) => {
+      while (playback.next < at) playback.runNext();
+      return playback.simulation.watch.applied.length;
+    };
+    const begin = script.until;
+    const end = script.until + run.stop.ticks;
+    const [before, first, last, after] = [begin, begin + 1, end, end + 1].map(commitsBefore);
+    expect(first).toBeGreaterThan(before as number);
+    expect(last).toBe(first);
+    expect(after).toBeGreaterThan(last as number);
+  });
+});
+
+test('an address gives its comparison, and a broken one gives the defaults', () => {
+  const chosen = { fault: faults[3] ?? faults[0], nodes: 7, protocols: ['raft', 'pbft'] } as const;
+  expect(comparisonAt(comparisonAddress(chosen).replace('#/compare/', ''))).toEqual(chosen);
+  expect(comparisonAt('x/99/y')).toEqual({ fault: faults[0], nodes: 5, protocols: compared });
+  expect(comparisonAt('no-fault/3/raft,pbft').nodes).toBe(4);
+});
+
+test.each([
+  ['pbft', '24', '3 delays', false],
+  ['tendermint', '27', '3 delays', true],
+] as const)(
+  '%s takes %s messages and %s; a dead leader stops it again and again: %s',
+  async (name, messages, delays, isRepeated) => {
+    const run = await measured(name, 'leader-crashes/4');
+    expect(cellOf(run, 'Messages for a single command')?.text).toBe(messages);
+    expect(cellOf(run, 'Delays for that command')?.text).toBe(delays);
+    expect(cellOf(run, 'Messages to recover')?.amount).toBeGreaterThan(0);
+    expect(run.stops.length > 1).toBe(isRepeated);
+  },
+);
+
+test.each([
+  ['pbft', 'Ana, then Ben'],
+  ['tendermint', 'all in turn'],
+  ['hotstuff', 'all in turn'],
+  ['honeybadger', 'nobody'],
+] as const)('who leads under %s: %s', async (name, text) => {
+  expect(cellOf(await measured(name, 'leader-crashes/4'), 'Leader')?.text).toBe(text);
+});
+
+test('HoneyBadger does not stop when a replica crashes, although its slots take longer', async () => {
+  expect((await measured('honeybadger', 'leader-crashes/4')).stops).toEqual([]);
+});
+
+test('without a log, one decision is measured: the generals take round 1 and a timed round 2', async () => {
+  const column = decisionColumn(await protocolNamed('generals').harness(), 4);
+  expect(column.map(({ text }) => text)).toEqual(['9', '22', '22']);
+});

@@ -1,0 +1,122 @@
+/** A lecturer's presses against the real conductor: what a second press, a late one and *Back* can do. */
+import { describe, expect, test } from 'vitest';
+import { Ballots } from '#features/workshop/lessons/votes/ballots.ts';
+import type { StepCommand } from '#features/workshop/lessons/commands.ts';
+import { Conductor, noProgress } from '#features/workshop/lessons/conductor.ts';
+import { twoAreLeft } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
+import { phases, type LessonPage, type LessonRun } from '#features/workshop/lessons/messages.ts';
+import { firstRun } from '#features/workshop/lessons/moves.ts';
+import {
+  countdownMsMin,
+  refusalOf,
+  settleMs,
+  type Situation,
+} from '#features/workshop/lessons/pace.ts';
+import { pagesAround, withPage } from '#features/workshop/lessons/pages.ts';
+import { StepTimes } from '#features/workshop/lessons/step-times.ts';
+import { replicaNumbered } from '#runtime/simulator/machine.ts';
+import { clockWords } from '#features/workshop/ui/remote/clock.ts';
+
+const asking = firstRun(twoAreLeft, [], 0);
+const state = { commands: 7, page: 'a page' };
+const inPhase = (phase: LessonRun['phase'], turn = 1): LessonRun => ({ ...asking, phase, turn });
+
+function press(type: StepCommand, change: Partial<Situation>, seen = state) {
+  const usual = {
+    isOn: true,
+    isBusy: false,
+    isPrepared: false,
+    earlier: null,
+    hasPageBefore: true,
+  };
+  const now = { ...usual, state, stoodMs: 60_000, run: asking, progress: noProgress, ...change };
+  return refusalOf({ type }, seen, now);
+}
+
+describe('a press', () => {
+  test.each(phases)('one second after the phase %s began ends nothing', (phase) => {
+    const steps = ['next', 'closeVote', 'askAgain', 'skip', 'playAgain'] as const;
+    const refusals = steps.map((type) => press(type, { run: inPhase(phase), stoodMs: 1_000 }));
+    expect(refusals).not.toContain(null);
+  });
+
+  test('ends a result that has stood', () => {
+    expect(press('next', { run: inPhase('result'), stoodMs: settleMs })).toBeNull();
+  });
+
+  test('does nothing if another command or the lesson itself was faster', () => {
+    const run = inPhase('result');
+    expect(press('next', { run }, { ...state, commands: 6 })).toBe('stale');
+    expect(press('next', { run }, { ...state, page: 'the page before' })).toBe('stale');
+  });
+
+  test('closes a vote only after a while, and not an empty one', () => {
+    const conductor = new Conductor(
+      twoAreLeft,
+      asking,
+      () => ({
+        voters: new Set([replicaNumbered(0), replicaNumbered(1)]),
+        areVotersKnown: true,
+        present: [],
+        convicted: [],
+        wiped: [],
+        isForked: false,
+        now: 0,
+      }),
+      { ballots: new Ballots(), isByName: () => false },
+    );
+    conductor.startCountdown();
+    expect(press('next', { progress: conductor.progress })).toBe('unanswered');
+    conductor.onVote(replicaNumbered(0), { turn: asking.turn, answer: 0 });
+    const { progress } = conductor;
+    expect(press('next', { progress, stoodMs: countdownMsMin - 1 })).toBe('counting');
+    expect(press('next', { progress, stoodMs: countdownMsMin })).toBeNull();
+  });
+
+  test('skips a running step only by its own button, or if the step is slow', () => {
+    const run = inPhase('watch');
+    expect(press('next', { run })).toBe('running');
+    expect(press('skip', { run })).toBeNull();
+    expect(press('next', { run, progress: { ...noProgress, isSlow: true } })).toBeNull();
+  });
+});
+
+describe('Back', () => {
+  const page = (run: LessonRun): LessonPage => ({ run, answered: 0, voters: 0 });
+  const voted = page(inPhase('voted'));
+  const result = page(inPhase('result'));
+  const other = page({ ...inPhase('verdict', 9), lesson: 'another-lesson' });
+  const pages = [page(asking), voted, voted, page(inPhase('watch')), result, other].reduce(
+    withPage,
+    [],
+  );
+
+  test('goes through closed votes, results and verdicts, across lessons', () => {
+    expect(pages).toEqual([voted, result, other]);
+    expect(pagesAround(pages, other.run, undefined).before).toEqual(result);
+    expect(pagesAround(pages, null, undefined).before).toEqual(other);
+    expect(pagesAround(pages, null, result)).toEqual({ before: voted, after: other });
+    expect(pagesAround(pages, other.run, result).after).toBeUndefined();
+    expect(pagesAround(pages, other.run, voted).before).toBeUndefined();
+  });
+
+  test('says how long a replay takes, from what the steps took last', () => {
+    const times = new StepTimes();
+    times.tick(inPhase('setup'), 6_000);
+    times.tick(inPhase('watch'), 20_000);
+    expect(times.secondsTo(twoAreLeft, 0)).toBe(6);
+    expect(times.secondsTo(twoAreLeft, 1)).toBe(27);
+    times.tick(inPhase('watch', 2), 3_000);
+    expect(times.secondsTo(twoAreLeft, 1)).toBe(10);
+  });
+});
+
+test('the clock compares the time used with the running item', () => {
+  const item = { type: 'sentence', text: 'Hello', minutes: 10 } as const;
+  const agenda = { version: 1, title: '', items: [item, item, item] } as const;
+  expect([7, 15, 24].map((minutes) => clockWords(minutes, agenda, 1))).toEqual([
+    '7 of 30 min, 3 min ahead',
+    '15 of 30 min, on time',
+    '24 of 30 min, 4 min behind',
+  ]);
+});

@@ -1,0 +1,39 @@
+/** Timing from profiles and from measured round trips. */
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { profiles, timingOf, timingProblem, tripMsMax } from '#protocols/shared/contract/timing.ts';
+
+describe('a measured pace', () => {
+  test('[Raft §5.6] leaves time for ten broadcasts with disk writes before anybody stands for election', () => {
+    for (const tripMs of [40, 130, 777]) {
+      expect(timingOf({ tripMs }).electionTicksMin).toBeGreaterThanOrEqual(10 * (tripMs + 20));
+    }
+    expect(timingOf({ tripMs: 130 }).electionTicksMin).toBe(profiles.wifi.electionTicksMin);
+  });
+
+  test('is never faster than the fast profile', () => {
+    expect(timingOf({ tripMs: 1 })).toEqual(profiles.fast);
+  });
+
+  test('always works, [R7] has a maximum of twice the minimum, and grows with the round trip', () => {
+    fc.assert(
+      fc.property(fc.integer({ min: 1, max: tripMsMax }), (tripMs) => {
+        const timing = timingOf({ tripMs });
+        expect(timingProblem(timing)).toBeNull();
+        expect(timing.electionTicksMax).toBe(2 * timing.electionTicksMin);
+        const slower = timingOf({ tripMs: tripMs + 1 });
+        expect(slower.electionTicksMin).toBeGreaterThanOrEqual(timing.electionTicksMin);
+      }),
+    );
+  });
+
+  test('has an upper limit', () => {
+    expect(timingOf({ tripMs: 2 * tripMsMax })).toEqual(timingOf({ tripMs: tripMsMax }));
+  });
+});
+
+test('a profile gives its own timing', () => {
+  for (const name of ['lecture', 'wifi', 'fast'] as const) {
+    expect(timingOf(name)).toBe(profiles[name]);
+  }
+});

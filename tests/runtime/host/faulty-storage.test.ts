@@ -1,0 +1,43 @@
+/** A slow or lying disk over a storage in memory, and what it keeps. tests/runtime/tab/disk.browser.test.ts has IndexedDB. */
+import { expect, test } from 'vitest';
+import { DiskCache, storedIndexOf, type LogSummary } from '#runtime/host/disk-cache.ts';
+import { MemoryStorage, type MemoryDisk } from '#runtime/host/storage.ts';
+import { faultyStorageContract } from './faulty-storage-contract.ts';
+import { deleteRange, entry, put } from './storage-entries.ts';
+
+function inMemory() {
+  const disk: MemoryDisk = new Map();
+  return Promise.resolve({ open: () => new MemoryStorage(disk) });
+}
+
+faultyStorageContract('a faulty disk in memory', inMemory, 40);
+
+test('[DK2] a lying disk keeps no more than the state, however long it lies', () => {
+  const cache = new DiskCache();
+  for (let index = 1; index <= 2_000; index++) {
+    cache.add([put('term', index), put(entry(index), 'x')]);
+    if (index % 10 === 0) cache.add([deleteRange(entry(index - 10), entry(index))]);
+  }
+  expect(cache.writes).toEqual([
+    deleteRange(entry(0), entry(2_000)),
+    put('term', 2_000),
+    put(entry(2_000), 'x'),
+  ]);
+});
+
+/** The terms of the entries from index `first` on. */
+function log(first: number, ...terms: number[]): LogSummary {
+  const entries = terms.map(
+    (term, i) => ({ index: first + i, term, kind: 'noop', batch: {} }) as const,
+  );
+  return { log: entries, lastIndex: first + terms.length - 1 };
+}
+
+test.each([
+  ['was empty', log(1), log(1, 1, 1), 0],
+  ['has grown', log(1, 1, 1), log(1, 1, 1, 1), 2],
+  ['has a replaced entry', log(1, 1, 1, 1), log(1, 1, 2, 2), 1],
+  ['has grown out of sight', log(1, 1, 1), log(30, 1, 1), 2],
+])('[DK6] the really stored part of a log that %s', (_, stored, now, index) => {
+  expect(storedIndexOf(stored, now)).toBe(index);
+});

@@ -1,0 +1,6 @@
+/** Short forms of writes for tests. */
+import type { Json, Write } from '#protocols/shared/contract/replica.ts';
+
+export const put = (key: string, value: Json): Write => ({ type: 'put', key, value });
+export const deleteRange = (from: string, to: string): Write => ({ type: 'deleteRange', from, to });
+export const entry = (index: number): string => `log/${String(index).padStart(16, '0')}`;

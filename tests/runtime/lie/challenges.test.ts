@@ -1,0 +1,117 @@
+/** Each challenge has a short solution, and refuses lies that miss its goal. */
+import { describe, expect, test } from 'vitest';
+import { honestLie } from '#runtime/lie/examples.ts';
+import { loadSandbox } from '#runtime/sandbox/sandbox.ts';
+import { challenges, isSolved } from '#features/own-code/ui/own-lie/challenges.ts';
+import { lieFindings } from '#features/own-code/ui/own-lie/findings.ts';
+import { lieAddress, lieLink, lieOpening } from '#features/own-code/ui/own-lie/link.ts';
+import { tryLie } from '#features/own-code/ui/own-lie/trial.ts';
+import { present } from '../../setup/present.ts';
+import { isFullSize, size } from '../../setup/size.ts';
+import {
+  forkingPbft,
+  lieOf,
+  signingAsReceiver,
+  slowingHotStuff,
+  stoppingPbft,
+} from './solutions.ts';
+
+const sandbox = await loadSandbox();
+
+async function judged(id: string, source: string) {
+  const challenge = present(challenges.find((one) => one.id === id));
+  const ticks = size({ quick: 5_000, full: challenge.cluster.ticks });
+  const film = await tryLie({ ...challenge.cluster, ticks, source }, sandbox);
+  const { outcome } = film;
+  const solved = isSolved(challenge, outcome);
+  const titles = lieFindings(outcome, challenge.cluster).map(({ title }) => title);
+  return { film, outcome, titles, solved, isExtra: solved && challenge.extra.isMet(outcome) };
+}
+
+test('two liars fork PBFT, and the evidence names both', async () => {
+  const { solved, isExtra, outcome, titles } = await judged('fork-pbft', forkingPbft());
+  expect({ solved, isExtra }).toEqual({ solved: true, isExtra: false });
+  expect(present(outcome.fork).text).toBe('S3 and S4 have decided slot 1 differently.');
+  expect(outcome.convictions.map(({ text }) => text.slice(0, 2)).toSorted()).toEqual(['S1', 'S2']);
+  expect(titles.slice(0, 3)).toEqual(['A fork', 'The cluster goes on', 'Convicted']);
+});
+
+if (isFullSize) {
+  test.each([
+    ['stop-pbft', stoppingPbft, false],
+    ['stop-pbft', signingAsReceiver, true],
+    ['fork-pbft', forkingPbft('body.n !== 1'), true],
+    ['slow-hotstuff', slowingHotStuff, false],
+    ['slow-hotstuff', signingAsReceiver, true],
+  ])('%s has a solution of at most ten lines (%#)', async (id, source, isExtra) => {
+    expect(source.trim().split('\n').length).toBeLessThanOrEqual(10);
+    expect(await judged(id, source)).toMatchObject({ solved: true, isExtra });
+  });
+
+  const without = (type: string) => lieOf(`return message.type === '${type}' ? [] : [message];`);
+  const twoProposals = lieOf('return [to % 2 ? message : secondProposal(message)];');
+  test.each([
+    ...challenges.map(({ id }) => [id, 'the honest function', honestLie]),
+    ['stop-pbft', 'no proposals', without('PRE-PREPARE')],
+    ['stop-pbft', 'no COMMIT', without('COMMIT')],
+    ['stop-pbft', 'one silent liar', lieOf('return me === 1 ? [] : [message];')],
+    [
+      'stop-pbft',
+      'silence, and an error in one liar',
+      `let n = 0;\n${lieOf('if (me === 1 && ++n > 90) throw 1;\nreturn [];')}`,
+    ],
+    ['fork-pbft', 'silence', lieOf('return [];')],
+    ['fork-pbft', 'two proposals without votes', twoProposals],
+    ['fork-pbft', 'one liar', forkingPbft('me === 2')],
+    ['slow-hotstuff', 'no votes', without('VOTE')],
+    [
+      'slow-hotstuff',
+      'a second proposal for each',
+      lieOf(
+        "return message.type === 'PROPOSAL' ? [to === 1 ? message : secondProposal(message)] : [];",
+      ),
+    ],
+  ])('%s is not solved by %s', async (id, _, source) => {
+    expect(await judged(id, source)).toMatchObject({ solved: false });
+  });
+
+  test('a lie with chance gives the same film twice, and the film is plain data', async () => {
+    const source = lieOf('return Math.random() < 0.3 ? [] : [message];');
+    const { film } = await judged('fork-pbft', source);
+    expect(film.outcome.withheld).toBeGreaterThan(0);
+    expect(structuredClone(film)).toEqual((await judged('fork-pbft', source)).film);
+  });
+
+  test('a trial ends although the liars multiply their messages', async () => {
+    const status = `{ type: 'STATUS', view: 0, active: true, stable: 0, executed: 0, prePrepared: [], prepared: [], reply: false }`;
+    const { outcome } = await judged(
+      'stop-pbft',
+      lieOf(`return [message, ...Array(7).fill(${status})];`),
+    );
+    expect(outcome.changed).toBe(outcome.seen);
+  });
+}
+
+describe('a link', () => {
+  const opened = (link: string | null) => lieOpening(present(link).slice(lieAddress('').length));
+
+  test('carries the text, the protocol and the liars', () => {
+    const link = lieLink({ subject: 'raft', liars: [2, 3], source: stoppingPbft });
+    const cluster = { protocol: 'raft', liars: [2, 3] };
+    expect(opened(link)).toMatchObject({ source: stoppingPbft, cluster, challenge: null });
+  });
+
+  test('cannot choose the liars of a challenge, nor liars that do not exist', () => {
+    const liarsOf = (subject: string, liars: number[]) =>
+      present(opened(lieLink({ subject, liars, source: '' }))).cluster.liars;
+    expect(liarsOf('slow-hotstuff', [1, 2, 3])).toEqual([2]);
+    expect(liarsOf('pbft', [0, 2.5, 9])).toEqual([1]);
+    expect(liarsOf('pbft', [1, 2, 3, 4])).toEqual([1]);
+  });
+
+  test('is refused if it is damaged, too long, or about an unknown protocol', () => {
+    expect(lieOpening('damaged')).toBeNull();
+    expect(lieLink({ subject: 'pbft', liars: [1], source: 'x'.repeat(20_001) })).toBeNull();
+    expect(opened(lieLink({ subject: 'constructor', liars: [1], source: '' }))).toBeNull();
+  });
+});

@@ -1,0 +1,228 @@
+/** What a written lie may send, what the liar's key signs, and how a lie fails. */
+import { describe, expect, test } from 'vitest';
+import { falseSignature } from '#protocols/shared/byzantine/mutator.ts';
+import { declaredLies, ownLieId } from '#protocols/shared/checking/behaviour.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Effect } from '#protocols/shared/contract/replica.ts';
+import type { FileFailure } from '#protocols/shared/contract/sandbox.ts';
+import { Service } from '#protocols/shared/contract/service.ts';
+import { timingOf } from '#protocols/shared/contract/timing.ts';
+import { notYetSigned } from '#protocols/shared/kit/signatures/signed.ts';
+import { protocolNamed } from '#protocols/registry.ts';
+import { digestOf } from '#protocols/shared/slots/messages.ts';
+import { comparisonsOf, type LieCall } from '#runtime/lie/comparison.ts';
+import { ownLieKind } from '#runtime/lie/own-lie.ts';
+import { loadSandbox } from '#runtime/sandbox/sandbox.ts';
+import { replicaNumbered } from '#runtime/simulator/machine.ts';
+import { lieCluster } from '#features/own-code/ui/own-lie/clusters.ts';
+import { tryLie } from '#features/own-code/ui/own-lie/trial.ts';
+import { isFullSize } from '../../setup/size.ts';
+import { lieOf } from './solutions.ts';
+
+const sandbox = await loadSandbox();
+const pbft = protocolNamed('pbft');
+const harness = await pbft.harness();
+const voters = [0, 1, 2, 3].map(replicaNumbered);
+const [self, second, third, fourth] = voters as [ReplicaId, ReplicaId, ReplicaId, ReplicaId];
+const behaviour = { what: ownLieId, to: null, with: [], when: null };
+
+const body = { kind: 'COMMIT', view: 0, n: 1, digest: 'ab'.repeat(32) };
+const commit = { type: 'COMMIT', statement: { body, signer: self, signature: notYetSigned } };
+const signedBy = (signer: ReplicaId) => ({ body, signer, signature: 'c'.repeat(128) });
+const decided = { type: 'DECIDED', batch: [], commits: [signedBy(self), signedBy(second)] };
+
+/** The first replica of PBFT, with this file. `send` makes its honest core send a message. */
+function liarWith(source: string) {
+  const failures: FileFailure[] = [];
+  const exchanges: LieCall[] = [];
+  const setting = { self, voters, timing: timingOf('fast') };
+  const another = () => pbft.create({ ...setting, service: new Service() });
+  const lie = ownLieKind(harness, sandbox, {
+    stepped: (_, calls) => exchanges.push(...calls),
+    failed: (_, failure) => failures.push(failure),
+  }).begin(
+    { ...behaviour, source },
+    { ...setting, state: another().state, another, durable: () => new Map() },
+  );
+  function send(message: unknown, to: readonly ReplicaId[] = [second]) {
+    const honest: Effect<unknown, unknown> = { type: 'send', to, message };
+    const effects = lie({ type: 'timeout', timer: 'any' }, () => [honest]);
+    const sent = effects.flatMap((effect) => (effect.type === 'send' ? [effect.message] : []));
+    return { effects, sent, isHonest: effects.length === 1 && effects[0] === honest };
+  }
+  return { send, failures, exchanges };
+}
+
+const sentFor = (message: unknown, edit: string) =>
+  liarWith(lieOf(`${edit};\nreturn [message];`)).send(message).sent;
+
+describe('signatures', () => {
+  test('a changed statement of the liar waits for its key, whatever signature the lie gave it', () => {
+    const [sent] = sentFor(decided, 'message.commits[0].body.n = 2');
+    const changed = { body: { ...body, n: 2 }, signer: self, signature: notYetSigned };
+    expect(sent).toEqual({ ...decided, commits: [changed, signedBy(second)] });
+  });
+
+  test('a statement in the name of another replica gets a false signature', () => {
+    const [sent] = sentFor(commit, 'message.statement.signer = signerOf(3)');
+    expect(sent).toEqual({
+      ...commit,
+      statement: { body, signer: third, signature: falseSignature },
+    });
+  });
+
+  test('genuine statements pass unchanged in a changed message', () => {
+    const [sent] = sentFor(decided, 'message.commits.reverse()');
+    expect(sent).toEqual({ ...decided, commits: decided.commits.toReversed() });
+  });
+
+  test('the key signs nothing inside a statement of another replica', () => {
+    const checkpoint = `{ body: { kind: 'CHECKPOINT', n: 8, digest: digestOf('') }, signer: signerOf(me), signature: '' }`;
+    const inner = `{ kind: 'VIEW-CHANGE', view: 1, stable: 8, checkpoints: [${checkpoint}], prepared: [] }`;
+    const edit = `message = { type: 'VIEW-CHANGE', statement: { body: ${inner}, signer: signerOf(2), signature: '' } }`;
+    const signature = falseSignature;
+    expect(sentFor(commit, edit)).toMatchObject([
+      { statement: { signature, body: { checkpoints: [{ signer: self, signature }] } } },
+    ]);
+  });
+});
+
+test('receivers of equal messages share an effect, and the liar’s own copy stays honest', () => {
+  const liar = liarWith(lieOf('message.statement.body.n = to === 4 ? 7 : 6;\nreturn [message];'));
+  const numbered = (n: number) => ({ statement: { body: { n } } });
+  expect(liar.send(commit, voters).effects).toMatchObject([
+    { to: [self], message: numbered(1) },
+    { to: [second, third], message: numbered(6) },
+    { to: [fourth], message: numbered(7) },
+  ]);
+});
+
+test('the comparison marks the changed field, and has the lines and the prints', () => {
+  const source = lieOf(`if (to === 2) return [message];
+if (to === 3) return [];
+console.log('for', to);
+message.statement.body.digest = digestOf([]);
+return [message];`);
+  const liar = liarWith(source);
+  liar.send(commit, voters);
+  const [comparison] = comparisonsOf(liar.exchanges, voters);
+  const field = {
+    path: 'statement.body.digest',
+    text: `${digestOf([]).slice(0, 8)}…`,
+    isChanged: true,
+  };
+  const fields = [{ isChanged: false }, { isChanged: false }, field, { isChanged: false }];
+  expect(comparison).toMatchObject({
+    type: 'COMMIT',
+    rows: [
+      { to: [2], isChanged: false, lines: [2] },
+      { to: [3], isChanged: true, sent: [], lines: [2, 3] },
+      { to: [4], isChanged: true, sent: [{ fields }], prints: [{ text: 'for 4' }] },
+    ],
+  });
+});
+
+describe('a lie that fails ends with a sentence and a line, and the replica is honest', () => {
+  const then = '\nreturn [message];';
+  test.each([
+    ['wrong syntax', lieOf('return [message;'), /^The syntax is wrong/, 2],
+    ['no function', 'const a = 1;', /^The file declares no function lie/, 1],
+    ['an error at its top', `\nnull.a;\n${lieOf(then)}`, /of null/, 2],
+    ['no list', lieOf('return message;'), /^lie must return a list/, 2],
+    ['no return', lieOf('message.a = 1;'), /^lie must return a list/, 2],
+    ['nine messages', lieOf('return Array(9).fill(message);'), /8 messages, not 9/, 2],
+    ['too much data', lieOf("return ['x'.repeat(70000)];"), /far more data/, 2],
+    [
+      'a further field',
+      lieOf(`message.a = 1;${then}`),
+      /no message of PBFT: it has no field a\.$/,
+      3,
+    ],
+    [
+      'a missing field',
+      lieOf(`delete message.statement.body.n;${then}`),
+      /statement.body.n is missing/,
+      3,
+    ],
+    [
+      'a short digest',
+      lieOf(`message.statement.body.digest = 'bad';${then}`),
+      /digest must have 64 hex digits/,
+      3,
+    ],
+    ['a negative view', lieOf(`message.statement.body.view = -1;${then}`), /view cannot be -1/, 3],
+    [
+      'a text to sign',
+      lieOf(`message.statement.body = { kind: 'charter' };${then}`),
+      /kind must be "COMMIT"/,
+      3,
+    ],
+    ['no message', lieOf('return [message, null];'), /^Item 2 of the list is no message/, 2],
+    [
+      'a key of the prototype',
+      lieOf(`message.constructor = 1;${then}`),
+      /cannot use this value/,
+      3,
+    ],
+    [
+      'a signed field that every object inherits',
+      lieOf(`message.statement.body.valueOf = 'a charter';${then}`),
+      /it has no field statement\.body\.valueOf/,
+      3,
+    ],
+    [
+      'a field beside a signature',
+      lieOf(`message.statement.proof = 'a charter';${then}`),
+      /is no message of PBFT/,
+      3,
+    ],
+    ['a wrong use of digestOf', lieOf(`digestOf(5);${then}`), /^digestOf needs a batch/, 2],
+    [
+      'a wrong use of secondProposal',
+      lieOf(`secondProposal();${then}`),
+      /^The argument of secondProposal/,
+      2,
+    ],
+    [
+      'a flood of helpers',
+      lieOf(`for (;;) try { digestOf(''); } catch {}`),
+      /a helper 16 times/,
+      2,
+    ],
+    ['the network', lieOf(`fetch('/');${then}`), /cannot reach the page/, 2],
+    ...(isFullSize
+      ? ([
+          ['an endless loop', lieOf('for (;;);'), /does not end/, 2],
+          [
+            'an endless built-in',
+            lieOf('[].indexOf.call({ length: 2 ** 53 - 1 }, 1);'),
+            /does not end/,
+            2,
+          ],
+        ] as const)
+      : []),
+  ] as const)('%s', (_, source, text, line) => {
+    const liar = liarWith(source);
+    expect([liar.send(commit, voters).isHonest, liar.send(commit).isHonest]).toEqual([true, true]);
+    expect(liar.failures).toEqual([{ text: expect.stringMatching(text), line }]);
+  });
+});
+
+test('others learn of a written lie only once it has lied, and never get its source', () => {
+  const silent = { ...behaviour, what: 'G1' };
+  const both = [silent, { ...behaviour, source: 'secret' }];
+  expect(declaredLies(both, { hasLied: false })).toEqual([silent]);
+  expect(declaredLies(both, { hasLied: true })).toStrictEqual([silent, behaviour]);
+});
+
+test('HotStuff accepts a block that a lie has changed and named with digestOf', async () => {
+  const source = lieOf(`if (message.type !== 'PROPOSAL' || to !== 3) return [message];
+if (digestOf(message.block) !== message.statement.body.block) throw new Error('another digest');
+message.block.batch = [];
+message.statement.body.block = digestOf(message.block);
+return [message];`);
+  const trial = { ...lieCluster('hotstuff', [1, 2]), ticks: 5_000, source };
+  const { outcome } = await tryLie(trial, sandbox);
+  expect(outcome).toMatchObject({ failure: null, refused: 0 });
+  expect(outcome.convictions).toMatchObject([{ text: expect.stringContaining('two proposals') }]);
+});

@@ -1,0 +1,62 @@
+import { expect, test } from 'vitest';
+import { SimplePeerSource } from '#runtime/mesh/webrtc/simple-peer.ts';
+import { PlainClock } from '#runtime/tab/clock.ts';
+import { simplePeerWebRtc } from '#runtime/mesh/webrtc/simple-peer-channel.ts';
+import type { GuestWindow } from './guest-page.ts';
+import { newKeys, TestMember } from './members.ts';
+import { shortestOf, until, untilLinked } from './until.ts';
+import { PageSignaling } from './page-signaling.ts';
+
+const guestModule = new URL('./guest-page.ts', import.meta.url).href;
+
+/** A page of its own, with a mesh of its own, linked to `host` over a data channel. */
+async function openGuest(
+  signaling: PageSignaling,
+  host: TestMember,
+): Promise<[HTMLIFrameElement, TestMember]> {
+  const guests: TestMember[] = [];
+  Object.assign(window as unknown as GuestWindow, {
+    signaling,
+    arrived: (guest: TestMember) => guests.push(guest),
+  });
+  const frame = document.createElement('iframe');
+  frame.srcdoc = `<script type="module" src="${guestModule}"></script>`;
+  document.body.append(frame);
+  await until('the guest is there', () => guests.length === 1);
+  const guest = guests[0] as TestMember;
+  host.mesh.announce(guest.id);
+  guest.mesh.announce(host.id);
+  await untilLinked(host, guest);
+  return [frame, guest];
+}
+
+test.each([
+  ['closes', (frame: HTMLIFrameElement) => frame.remove()],
+  [
+    'goes to another page',
+    (frame: HTMLIFrameElement) => frame.contentWindow?.location.replace('about:blank'),
+  ],
+])('when a page %s, the others know within 100 ms that it said goodbye', async (_how, go) => {
+  const ms = await shortestOf(async () => {
+    const signaling = new PageSignaling();
+    const keys = newKeys();
+    const host = new TestMember(
+      keys,
+      new SimplePeerSource(keys.id, signaling.guest(keys.id), new PlainClock(), simplePeerWebRtc),
+    );
+    const [frame, guest] = await openGuest(signaling, host);
+    const { id } = guest;
+    const start = performance.now();
+    go(frame);
+    await until('it is known', () => host.link(id)?.state !== 'up');
+    const end = performance.now();
+    expect(host.link(id)).toMatchObject({
+      state: 'down',
+      why: 'it said goodbye: its tab was closed or reloaded',
+    });
+    host.mesh.leave('it left the room');
+    frame.remove();
+    return end - start;
+  });
+  expect(ms).toBeLessThan(100);
+});

@@ -1,0 +1,23 @@
+/** A tab of its own for closing-tab.browser.test.ts: one member that says goodbye when its page closes. */
+import { SimplePeerSource } from '#runtime/mesh/webrtc/simple-peer.ts';
+import { PlainClock } from '#runtime/tab/clock.ts';
+import { simplePeerWebRtc } from '#runtime/mesh/webrtc/simple-peer-channel.ts';
+import { newKeys, TestMember } from './members.ts';
+import type { PageSignaling } from './page-signaling.ts';
+
+export interface GuestWindow extends Window {
+  readonly signaling: PageSignaling;
+  arrived(guest: TestMember): void;
+}
+
+const host = window.parent as unknown as GuestWindow;
+const keys = newKeys();
+const source = new SimplePeerSource(
+  keys.id,
+  host.signaling.guest(keys.id),
+  new PlainClock(),
+  simplePeerWebRtc,
+);
+const guest = new TestMember(keys, source);
+window.addEventListener('pagehide', () => guest.mesh.leave('its tab was closed or reloaded'));
+host.arrived(guest);

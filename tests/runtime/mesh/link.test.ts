@@ -1,0 +1,228 @@
+import fc from 'fast-check';
+import { beforeEach, describe, expect, test } from 'vitest';
+import { bye } from '#runtime/mesh/control.ts';
+import { Assemblers, packSections } from '#runtime/mesh/framing.ts';
+import { meshLimits } from '#runtime/mesh/limits.ts';
+import { Link, unmetered } from '#runtime/mesh/link.ts';
+import { HeldChannel } from './held-channel.ts';
+import { ManualClock } from './manual-clock.ts';
+import { newKeys, pattern, section } from './members.ts';
+
+const heartbeatMs = meshLimits.heartbeatMs.small;
+let clock: ManualClock;
+let channel: HeldChannel;
+let link: Link;
+let events: string[];
+
+beforeEach(() => {
+  clock = new ManualClock();
+  channel = new HeldChannel();
+  events = [];
+  const { publicKey, id } = newKeys();
+  const context = { clock, meter: unmetered, assemblers: new Assemblers() };
+  link = new Link({ id, publicKey, incarnation: 1 }, channel, context, {
+    sections: (sections) => events.push(`sections ${sections.length}`),
+    changed: () => events.push(link.state),
+    ended: (how, why) => events.push(`${how}: ${why}`),
+  });
+});
+
+function tickFor(ms: number): void {
+  for (let passed = 0; passed < ms; passed += meshLimits.tickMs) {
+    clock.advance(meshLimits.tickMs);
+    link.tick({ pace: 'on-time', heartbeatMs });
+    channel.drain();
+  }
+}
+
+const kindsSent = (): unknown[] => channel.sent.map((frame) => frame[1]);
+
+describe('sending', () => {
+  test('if nothing is queued, a send is on the channel when the call returns', () => {
+    link.send([section('consensus', pattern(10, 0))]);
+    expect(channel.sent).toHaveLength(1);
+  });
+
+  test('a second trace waits until the channel is empty', () => {
+    link.send([section('trace', pattern(10, 0))]);
+    expect(link.send([section('trace', pattern(10, 1))])).toBe('backpressure');
+    expect(channel.sent).toHaveLength(1);
+    expect(channel.threshold).toBe(0);
+    link.send([section('consensus', pattern(10, 2))]);
+    link.send([section('room', pattern(10, 3))]);
+    channel.drain();
+    expect(kindsSent()).toEqual([4, 1, 0, 4]);
+  });
+
+  test('room goes before consensus and consensus before traces, whatever the order of sending', () => {
+    for (let i = 0; i < 20; i++) link.send([section('consensus', pattern(16_000, 0))]);
+    const direct = channel.sent.length;
+    link.send([section('trace', pattern(10, 1)), section('request', pattern(10, 0))]);
+    link.send([section('room', pattern(10, 0))]);
+    while (channel.bufferedAmount > 0) channel.drain();
+    const waited = kindsSent().slice(direct);
+    expect(waited[0]).toBe(0);
+    expect(waited.at(-1)).toBe(4);
+    expect(waited.at(-2)).toBe(2);
+  });
+
+  test('a waiting trace does not slow down the sender of consensus', () => {
+    link.send([section('consensus', pattern(10, 0))]);
+    const both = [section('consensus', pattern(10, 0)), section('trace', pattern(10, 0))];
+    expect(link.send(both)).toBe('queued');
+  });
+
+  test('a flood of traces is limited and counted', () => {
+    for (let i = 0; i < 40; i++) link.send([section('trace', pattern(16_000, i))]);
+    expect(link.droppedFrames).toBeGreaterThan(0);
+    expect(link.bufferedBytes).toBeLessThan(meshLimits.traceQueueBytesMax + 32_768);
+  });
+});
+
+describe('heartbeats', () => {
+  test('an idle side sends a ping every second', () => {
+    tickFor(5_000);
+    expect(channel.sent.filter((frame) => frame[0] === 3).length).toBeGreaterThanOrEqual(4);
+  });
+
+  test('silence makes the link suspect, and any frame makes it up again', () => {
+    tickFor(meshLimits.suspectAfterMs - meshLimits.tickMs);
+    expect(events).toEqual([]);
+    tickFor(meshLimits.tickMs);
+    expect(events).toEqual(['suspect']);
+    expect(link.send([section('consensus', pattern(1, 0))])).toBe('queued');
+    channel.inlet.receive(packSections([section('consensus', pattern(1, 0))])[0] as Uint8Array);
+    expect(events).toEqual(['suspect', 'up', 'sections 1']);
+  });
+
+  test('long silence ends it', () => {
+    tickFor(meshLimits.downAfterMs);
+    expect(events.at(-1)).toBe('failed: silent for 20 s');
+    expect(channel.closed).toBe(true);
+    expect(link.send([section('consensus', pattern(1, 0))])).toBe('no-link');
+  });
+
+  test('a page that slept itself does not blame the others', () => {
+    clock.oversleep(60_000);
+    link.tick({ pace: 'late', heartbeatMs });
+    expect(events).toEqual([]);
+    tickFor(meshLimits.suspectAfterMs);
+    expect(events).toEqual(['suspect']);
+  });
+
+  test('the round trip is measured by the answer to its own ping', () => {
+    tickFor(1_000);
+    clock.advance(30);
+    channel.inlet.receive(new Uint8Array([4, 99, 0, 0, 0]));
+    expect(link.roundTripMs).toBe(null);
+    channel.inlet.receive(new Uint8Array([4, 1, 0, 0, 0]));
+    expect(link.roundTripMs).toBe(30);
+  });
+
+  test('a side that gets a ping every second sends none, except for the round trip', () => {
+    for (let second = 0; second < 12; second++) {
+      tickFor(heartbeatMs - meshLimits.tickMs);
+      clock.advance(meshLimits.tickMs);
+      channel.inlet.receive(new Uint8Array([3, second, 0, 0, 0]));
+      link.tick({ pace: 'on-time', heartbeatMs });
+      const asked = channel.sent.findLast((frame) => frame[0] === 3);
+      if (asked) channel.inlet.receive(new Uint8Array([4, ...asked.subarray(1)]));
+    }
+    expect(channel.sent.filter((frame) => frame[0] === 4)).toHaveLength(12);
+    expect(channel.sent.filter((frame) => frame[0] === 3)).toHaveLength(2);
+  });
+
+  test('a new link sends no ping for a second', () => {
+    tickFor(heartbeatMs - meshLimits.tickMs);
+    expect(channel.sent).toEqual([]);
+  });
+
+  test('a ping is answered at once', () => {
+    channel.inlet.receive(new Uint8Array([3, 7, 0, 0, 0]));
+    expect(channel.sent).toEqual([new Uint8Array([4, 7, 0, 0, 0])]);
+  });
+
+  test('a ping is not added to a full channel', () => {
+    channel.bufferedAmount = meshLimits.channelBytesMax;
+    channel.inlet.receive(new Uint8Array([3, 7, 0, 0, 0]));
+    expect(channel.sent).toEqual([]);
+  });
+});
+
+describe('what comes in', () => {
+  test('after a goodbye nothing more is received', () => {
+    channel.inlet.receive(bye('it left the room'));
+    channel.inlet.receive(packSections([section('consensus', pattern(1, 0))])[0] as Uint8Array);
+    expect(events).toEqual(['said-bye: it left the room']);
+  });
+
+  test('frames of any content are accepted or counted, and never throw', () => {
+    const anyFrame = fc
+      .tuple(
+        fc.integer({ min: 0, max: 12 }).filter((type) => type !== 5),
+        fc.uint8Array({ maxLength: 60 }),
+      )
+      .map(([type, rest]) => new Uint8Array([type, ...rest]));
+    fc.assert(
+      fc.property(anyFrame, (frame) => {
+        const before = link.receivedFrames;
+        channel.inlet.receive(frame);
+        expect(link.receivedFrames).toBe(before + 1);
+        channel.bufferedAmount = 0;
+      }),
+      { numRuns: 500 },
+    );
+    expect(link.badFrames).toBeGreaterThan(100);
+    expect(link.state).toBe('up');
+  });
+
+  test('a frame above the size limit is counted and ignored', () => {
+    // Well-formed but for its size: kind 1, length 0x4000.
+    const frame = new Uint8Array(4 + 0x4000);
+    frame.set([1, 1, 0x00, 0x40]);
+    channel.inlet.receive(frame);
+    expect([link.badFrames, events]).toEqual([1, []]);
+  });
+});
+
+describe('a link that moves to a better channel', () => {
+  const moved = new Uint8Array([9]);
+  const frameOf = (text: string) =>
+    packSections([section('consensus', new TextEncoder().encode(text))])[0];
+  const arrive = (on: HeldChannel, frame: Uint8Array | undefined) =>
+    on.inlet.receive(frame ?? new Uint8Array());
+
+  test('says so in its last frame on the old one, and holds frames on the new one until the other end has too', () => {
+    const next = new HeldChannel();
+    link.moveTo(next);
+    expect(channel.sent.at(-1)).toEqual(moved);
+    events = [];
+    arrive(next, frameOf('second'));
+    expect(events).toEqual([]);
+    arrive(channel, frameOf('first'));
+    expect(events).toEqual(['sections 1']);
+    arrive(channel, moved);
+    expect(events).toEqual(['sections 1', 'sections 1']);
+    expect(channel.closed).toBe(true);
+  });
+
+  test('holds nothing if the other end has moved first', () => {
+    const next = new HeldChannel();
+    arrive(channel, moved);
+    expect(channel.closed).toBe(false);
+    link.moveTo(next);
+    expect(channel.closed).toBe(true);
+    events = [];
+    arrive(next, frameOf('first'));
+    expect(events).toEqual(['sections 1']);
+  });
+
+  test('waits only a limited time for the last frame on the old one', () => {
+    const next = new HeldChannel();
+    link.moveTo(next);
+    events = [];
+    arrive(next, frameOf('held'));
+    clock.advance(meshLimits.moveTimeoutMs);
+    expect(events).toEqual(['sections 1']);
+  });
+});

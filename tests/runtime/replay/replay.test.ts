@@ -1,0 +1,258 @@
+/** Saved runs of simulated replicas play again; whatever differs is reported at its step. */
+import { beforeAll, describe, expect, test } from 'vitest';
+import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Event } from '#protocols/shared/contract/replica.ts';
+import { Service } from '#protocols/shared/contract/service.ts';
+import { protocolNames, type ProtocolName } from '#protocols/registry.ts';
+import { recordedStep } from '#runtime/replay/recorded-step.ts';
+import { replay } from '#runtime/replay/replay.ts';
+import { replayWords, type ReplayWords } from '#runtime/replay/words.ts';
+import type { RunLine } from '#runtime/room/recording/lines.ts';
+import type { Bytes } from '#runtime/mesh/framing.ts';
+import { gzip, lineOf } from '#runtime/room/recording/text.ts';
+import { Recorder } from '#runtime/tab/replica/recorder.ts';
+import { loadSandbox } from '#runtime/sandbox/sandbox.ts';
+import { makeLiar } from '#runtime/tab/replica/lying.ts';
+import { SwitchableReplica, type AnyReplica } from '#runtime/tab/replica/switchable-replica.ts';
+import { browserThread } from '#runtime/platform/browser-thread.ts';
+import { harnessOf, withLies } from '../../protocols/fixtures/harnesses.ts';
+import { stepsOf, type Life } from '../../protocols/fixtures/lives.ts';
+import { code, fileOf, incarnationOf, recorded } from './saved.ts';
+import { nonEmpty, present } from '../../setup/present.ts';
+import { size } from '../../setup/size.ts';
+
+async function play(file: Bytes): Promise<ReplayWords | string> {
+  const outcome = await replay(file, () => undefined);
+  return outcome.ok ? replayWords(outcome, code) : outcome.error;
+}
+
+async function played(...given: Parameters<typeof fileOf>): Promise<ReplayWords> {
+  const words = await play(await fileOf(...given));
+  if (typeof words === 'string') throw new Error(words);
+  return words;
+}
+
+describe.each(size<readonly ProtocolName[]>({ quick: ['pbft'], full: protocolNames }))(
+  'a saved run of %s',
+  (name) => {
+    let lives: readonly Life[] = [];
+    beforeAll(() => {
+      const hasInput = ({ text }: Life): boolean => changedRequest(text) !== null;
+      for (let seed = 1; seed <= 10 && !lives.some(hasInput); seed++) {
+        lives = recorded(name, { eventsMax: 1_500, seed });
+      }
+    });
+
+    test('plays again: every effect is equal', async () => {
+      const words = await played(name, lives);
+      expect(words).toMatchObject({ state: 'equal', difference: null });
+      expect(words.lives).toHaveLength(lives.length);
+    });
+
+    test('a single step is found, with the state before and after it', async () => {
+      // The longest one, because a crash may end a life right after that step.
+      const longest = lives.toSorted((a, b) => b.text.length - a.text.length);
+      const life = longest.find(({ text }) => changedRequest(text) !== null) as Life;
+      const file = await fileOf(name, [life]);
+      const number = changedRequest(life.text)?.step ?? 0;
+      const place = { member: life.born[0].self, incarnation: incarnationOf(life) };
+      const found = await recordedStep(file, { ...place, number });
+      expect(found?.took).toMatch(/put|get|cas|delete|instance/);
+      const next = await recordedStep(file, { ...place, number: number + 1 });
+      expect(next?.before).toEqual(present(found).after);
+      expect(await recordedStep(file, { ...place, incarnation: 99, number })).toBeNull();
+      expect(await recordedStep(file, { ...place, number: 1e6 })).toBeNull();
+    });
+
+    test('one changed input is reported at the step that took it in', async () => {
+      const place = lives.findIndex(({ text }) => changedRequest(text) !== null);
+      const life = lives[place] as Life;
+      const change = changedRequest(life.text) as NonNullable<ReturnType<typeof changedRequest>>;
+      const words = await played(name, lives.with(place, { ...life, text: change.text }));
+      expect(words.state).toBe('different');
+      const others = words.lives.filter((_, i) => i !== place);
+      expect(nonEmpty(others).every(({ state }) => state === 'equal')).toBe(true);
+      expect(words.difference?.title).toContain(`, step ${change.step} at `);
+      expect(words.difference?.event).toContain(mark);
+      expect(words.difference?.now).toContain(mark);
+      expect(present(words.difference).recorded).not.toContain(mark);
+    });
+
+    test('of a busy replica has checksums, which show a changed input at the same step', async () => {
+      const life = lives.find(({ text }) => changedRequest(text) !== null) as Life;
+      const recorder = new Recorder(browserThread.clock, 0);
+      const core = harnessOf(name).protocol.create({ ...life.born[0], service: new Service() });
+      for (const { event } of stepsOf(life)) recorder.over(core).step(event);
+      const text = recorder.flushLine();
+      expect(await played(name, [{ ...life, text }])).toMatchObject({ state: 'equal' });
+      const step = changedRequest(life.text)?.step ?? 0;
+      const change = (line: string, i: number): string =>
+        i === step - 1 ? changedLine(line) : line;
+      const changed = text.split('\n').map(change).join('\n');
+      const { difference } = await played(name, [{ ...life, text: changed }]);
+      expect(difference?.title).toContain(`, step ${step} at `);
+      expect(difference?.recorded).toContain('only its checksum');
+      expect(difference?.now).toContain(mark);
+    });
+
+    /** For each life, the first step that `bug` changes, from 1; 0 if it changes none. */
+    function firstStepsChangedBy(
+      bug: AnyHarness['bugs'][number],
+      steps: ReturnType<typeof stepsOf>[],
+    ): number[] {
+      return lives.map((life, i) => {
+        const [context] = life.born;
+        const core = bug.create({ ...context, service: new Service() }, { every: 0, kept: 0 });
+        const differs = ({ event, effects }: ReturnType<typeof stepsOf>[number]): boolean =>
+          JSON.stringify(core.step(event)) !== JSON.stringify(effects);
+        return present(steps[i]).findIndex(differs) + 1;
+      });
+    }
+
+    test('a planted bug is reported at the first step that it changes', async () => {
+      const { bugs } = harnessOf(name);
+      const steps = lives.map(stepsOf);
+      const bug = bugs.find((one) => firstStepsChangedBy(one, steps).some((step) => step > 0));
+      if (!bug) return expect(bugs).toEqual([]);
+      const words = await played(name, lives, { genesis: { bug: bug.name } });
+      const results = words.lives.map(({ result }) =>
+        Number(/at step (\d+)/.exec(result)?.[1] ?? 0),
+      );
+      expect(results).toEqual(firstStepsChangedBy(bug, steps));
+    });
+
+    if (withLies.includes(name)) {
+      test('lies that begin in mid-run play again, each of the menu', async () => {
+        const longest = lives.toSorted((a, b) => b.text.length - a.text.length)[0] as Life;
+        const events = stepsOf(longest)
+          .map(({ event }) => event)
+          .filter((event) => event.type !== 'receive' || event.from !== longest.born[0].self)
+          .slice(0, size({ quick: 30, full: 120 }));
+        for (const { id } of nonEmpty(harnessOf(name).behaviours)) {
+          const text = await lyingLife(name, longest, events, id);
+          expect(text).toContain('"type":"lies"');
+          const words = await played(name, [{ ...longest, text }]);
+          expect(words, id).toMatchObject({ state: 'equal', difference: null });
+        }
+      });
+    }
+  },
+);
+
+/** No run has this as a value, or as the number of an instance. */
+const mark = '987654321';
+
+const changedLine = (line: string): string =>
+  line.includes('"type":"propose"')
+    ? line.replace(/"instance":\d+/, `"instance":${mark}`)
+    : line.replace(/("op":"put".*?"value":)"[^"]+"/, `$1"${mark}"`);
+
+/** The text with a change in the first request or input that its replica does something with; `null` if there is none. */
+function changedRequest(text: string): { readonly text: string; readonly step: number } | null {
+  const lines = text.split('\n');
+  for (const [i, line] of lines.entries()) {
+    const [event = '', effects = ''] = line.split('"effects":');
+    const [, value] =
+      /"event":\{"type":"request".*?"op":"put".*?"value":("[^"]+")/.exec(event) ?? [];
+    // The effects have the value itself, or an event that names the command.
+    const isNew =
+      value && !lines.slice(0, i).some((earlier) => earlier.includes(`"value":${value}`));
+    const isUsed = isNew && [value, `=${value.slice(1)}`].some((one) => effects.includes(one));
+    if (!isUsed && !effects.includes('"inputTaken"')) continue;
+    return { text: lines.with(i, changedLine(line)).join('\n'), step: i + 1 };
+  }
+  return null;
+}
+
+/** The `events` of `life` once more, for a replica that lies in the second half. */
+async function lyingLife(
+  protocol: ProtocolName,
+  life: Life,
+  events: readonly Event<unknown>[],
+  what: string,
+): Promise<string> {
+  const [context] = life.born;
+  const create = (): AnyReplica =>
+    harnessOf(protocol).protocol.create({ ...context, service: new Service() });
+  const recorder = new Recorder(browserThread.clock);
+  const core = new SwitchableReplica(create(), (behaviours) => recorder.lies(behaviours));
+  const replica = recorder.over(core);
+  const { self, voters, timing } = context;
+  /** What the liar caused itself: its own messages, and the timers of its lie. */
+  let own: Event<unknown>[] = [];
+  const step = (event: Event<unknown>): void => {
+    for (const effect of replica.step(event)) {
+      if (effect.type === 'send' && effect.to.includes(self)) {
+        own.push({ type: 'receive', from: self, message: effect.message });
+      }
+      if (effect.type === 'setTimer' && /^(byzantine|twin) /.test(effect.timer)) {
+        own.push({ type: 'timeout', timer: effect.timer });
+      }
+    }
+  };
+  for (const [i, event] of events.entries()) {
+    if (i === events.length >> 1) {
+      const disk = new Map([['a record', 'of the disk']]);
+      const tools = { self, voters, timing, another: create, durable: () => recorder.read(disk) };
+      const behaviours = [{ what, to: null, with: [], when: null }];
+      const tell = () => undefined;
+      await core.behave(behaviours, (honest) =>
+        makeLiar(honest, { protocol, behaviours, tools, tell, sandbox: loadSandbox }),
+      );
+    }
+    step(event);
+    const due = own;
+    own = [];
+    due.forEach(step);
+  }
+  return recorder.flushLine();
+}
+
+describe('a file', () => {
+  const raft = recorded('raft');
+  const life = raft.slice(0, 1);
+
+  test('of another version of the protocol says so', async () => {
+    const words = await played('raft', life, { genesis: { protocolVersion: 99 } });
+    expect(words.state).toBe('not replayed');
+    expect(words.lives[0]?.result).toMatch(/It ran version 99 of Raft; this is version \d+\./);
+  });
+
+  test('from before effects named their writers is still equal', async () => {
+    const older = raft.map((one) => ({ ...one, text: one.text.replace(/,"writer":"\w+"/g, '') }));
+    expect(older).not.toEqual(raft);
+    expect(await played('raft', older)).toMatchObject({ state: 'equal' });
+  });
+
+  test('without values says that it cannot be replayed', async () => {
+    const words = await played('raft', life, { run: { anonymous: true } });
+    expect(words.lives[0]?.result).toContain('Names and values were left out');
+  });
+
+  test('that is no run, or damaged, is refused', async () => {
+    const file = await fileOf('raft', life);
+    const flipped = file.slice();
+    flipped.fill(7, 300, 400);
+    for (const bad of [new Uint8Array(), new Uint8Array([1, 2, 3]), await gzip([lineOf({})])]) {
+      expect(await play(bad)).toContain('no saved run of Synod');
+    }
+    for (const bad of [file.slice(0, -100), flipped]) expect(await play(bad)).toContain('damaged');
+  });
+
+  test('of other code says so where it differs', async () => {
+    const lives = raft.flatMap((one) => {
+      const changed = changedRequest(one.text);
+      return changed ? { ...one, text: changed.text } : [];
+    });
+    const words = await played('raft', lives, { code: 'fedcba9876543210' });
+    expect(words.difference?.because).toContain('another version of the protocols’ code');
+  });
+
+  test('names the tabs whose recordings are missing', async () => {
+    const member = raft[0]?.born[0].self as ReplicaId;
+    const missing: RunLine['missing'] = [{ member, name: 'Dan', why: 'left' }];
+    const words = await played('raft', life, { run: { missing } });
+    expect(words.gaps).toEqual(['The recording of Dan is missing: the tab had left the room.']);
+  });
+});

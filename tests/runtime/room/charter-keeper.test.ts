@@ -1,0 +1,285 @@
+/** Who can give orders in a room, as the keepers of honest tabs judge it. */
+import { beforeEach, describe, expect, test } from 'vitest';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import {
+  type Charter,
+  signCharter,
+  type SignedCharter,
+  textSignerOf,
+} from '#runtime/room/charter/charter.ts';
+import {
+  type Adopted,
+  CharterKeeper,
+  type CharterKeeperOptions,
+  repeatedWithinMs,
+} from '#runtime/room/charter/charter-keeper.ts';
+import {
+  admissionOf,
+  authorityLimits,
+  type SignedOrder,
+  openDoor,
+  signDelegation,
+} from '#signaling/rules/authority.ts';
+import { browserThread } from '#runtime/platform/browser-thread.ts';
+import { ManualClock } from '../mesh/manual-clock.ts';
+import { type Keys, newKeys } from '../mesh/members.ts';
+import { firstOrder } from './first-order.ts';
+
+const code = 'ABCDEF';
+const ana = newKeys();
+const ben = newKeys();
+const cleo = newKeys();
+const eve = newKeys();
+let clock: ManualClock;
+/** Ana is the founder, Ben a deputy, Cleo an honest guest. Eve signs by hand. */
+let founder: CharterKeeper;
+let deputy: CharterKeeper;
+let guest: CharterKeeper;
+
+interface Hooks {
+  readonly get?: () => unknown;
+  readonly put?: () => unknown;
+  readonly adopted?: (news: Adopted) => void;
+}
+
+function keeperOf(keys: Keys, { get, put, adopted }: Hooks = {}): CharterKeeper {
+  const seat = { id: keys.id, signer: keys, get, put: put ?? (() => undefined) };
+  return new CharterKeeper({
+    platform: browserThread,
+    seat: seat as unknown as CharterKeeperOptions['seat'],
+    code,
+    founder: ana.id,
+    clock,
+    heard: () => undefined,
+    adopted: adopted ?? (() => undefined),
+  });
+}
+
+const newestOf = (keeper: CharterKeeper): SignedCharter => keeper.newest as SignedCharter;
+
+/** Passes charters on until all three follow the same one. */
+async function spread(): Promise<void> {
+  const all = [founder, deputy, guest];
+  do {
+    for (const from of all) {
+      for (const to of all) if (from.newest) expect(await to.offer(from.newest)).toBeNull();
+    }
+    // An order without a change waits for the earlier ones, and writes nothing.
+    for (const keeper of all) await keeper.order(() => ({}));
+  } while (all.some((keeper) => keeper.newest !== founder.newest));
+}
+
+/** The room's next charter, with whatever `keys` put into it. */
+function signedBy(
+  keys: Keys,
+  terms: Partial<Pick<SignedOrder, 'delegation' | 'number' | 'door'>> = {},
+  change: Partial<Charter> = { frozen: 666 },
+): Promise<SignedCharter> {
+  const { charter, order } = newestOf(guest);
+  const { delegation, number, door } = order;
+  const next = { delegation, number: number + 1, door, ...terms };
+  return signCharter({ ...charter, ...change }, next, keys);
+}
+
+async function expectRefused(signed: SignedCharter, why: string): Promise<void> {
+  const before = guest.newest;
+  expect(await guest.offer(signed)).toContain(why);
+  expect(guest.newest).toBe(before);
+}
+
+beforeEach(async () => {
+  clock = new ManualClock();
+  founder = keeperOf(ana);
+  deputy = keeperOf(ben);
+  guest = keeperOf(cleo);
+  await founder.delegate(() => [ben.id]);
+  await spread();
+});
+
+describe('a guest', () => {
+  test('[T1] gives no order and makes no deputy with its own keeper', async () => {
+    const before = guest.newest;
+    await guest.order(() => ({ frozen: 1 }));
+    await guest.orderDoor((door) => ({ ...door, removed: [ana.id] }));
+    await guest.delegate(() => [cleo.id]);
+    expect(guest.newest).toBe(before);
+  });
+
+  test("[T1] cannot sign an order under the founder's delegation", async () => {
+    await expectRefused(await signedBy(eve), 'no facilitator');
+  });
+
+  test('[T1] cannot add itself to the delegation', async () => {
+    const delegation = { ...newestOf(guest).order.delegation, deputies: [eve.id] };
+    await expectRefused(await signedBy(eve, { delegation }), 'false signature');
+  });
+
+  test('[T2] cannot pass as the founder, also to a tab that knows no charter yet', async () => {
+    guest = keeperOf(cleo);
+    await expectRefused(await firstOrder(code, {}, eve), 'another founder');
+  });
+
+  test('[T2] cannot use a delegation that the founder gave it in another room', async () => {
+    const terms = { room: 'GHJKMN', edition: 9, deputies: [eve.id] };
+    const delegation = await signDelegation(terms, textSignerOf(ana));
+    await expectRefused(await signedBy(eve, { delegation }), 'another room');
+  });
+
+  test('[T2] cannot change the door, the number or the charter of a real order', async () => {
+    const { charter, order } = await signedBy(ana);
+    const door = { ...openDoor, removed: [cleo.id] };
+    await expectRefused({ charter, order: { ...order, door } }, 'false signature');
+    await expectRefused({ charter, order: { ...order, number: 99 } }, 'false signature');
+    await expectRefused({ charter: { ...charter, lies: false }, order }, 'did not write');
+  });
+
+  test('[T2] cannot bring back an old order', async () => {
+    await founder.orderDoor((door) => ({ ...door, removed: [cleo.id] }));
+    const old = newestOf(founder);
+    expect(await guest.believes(old.order)).toBe(true);
+    await founder.orderDoor(() => openDoor);
+    await spread();
+    await guest.offer(old);
+    expect(guest.newest).toBe(founder.newest);
+    expect(await guest.believes(old.order)).toBe(false);
+    expect(await guest.believes((await signedBy(eve)).order)).toBe(false);
+  });
+});
+
+describe('a latecomer', () => {
+  test('[T1] follows no withdrawn deputy, though that one is the first to reach it', async () => {
+    const ofDeputy = await signedBy(ben, { door: { ...openDoor, removed: [eve.id] } });
+    await founder.delegate(() => []);
+    const late = keeperOf(eve);
+    await late.hearOf(newestOf(founder).order.delegation);
+    expect(await late.offer(ofDeputy)).toBeNull();
+    expect(late.newest).toBeNull();
+    await late.offer(newestOf(founder));
+    expect(late.newest).toBe(founder.newest);
+  });
+
+  test('[T2] believes no withdrawal that the founder did not sign', async () => {
+    const ofDeputy = await signedBy(ben);
+    const late = keeperOf(eve);
+    const terms = { room: code, edition: 9, deputies: [] };
+    await late.hearOf({ ...ofDeputy.order.delegation, ...terms });
+    await late.hearOf(await signDelegation(terms, textSignerOf(eve)));
+    await late.hearOf(await signDelegation({ ...terms, room: 'GHJKMN' }, textSignerOf(ana)));
+    await late.offer(ofDeputy);
+    expect(late.newest).toBe(ofDeputy);
+  });
+});
+
+describe('a deputy', () => {
+  test('[T1] leads at once', async () => {
+    await deputy.order(() => ({ frozen: 1 }));
+    await deputy.orderDoor((door) => ({ ...door, removed: [eve.id] }));
+    await spread();
+    expect(guest.newest).toMatchObject({
+      charter: { frozen: 1 },
+      order: { door: { removed: [eve.id] } },
+    });
+  });
+
+  test('[T1] cannot delegate', async () => {
+    await deputy.delegate(() => [ben.id, eve.id]);
+    expect(deputy.facilitators).toEqual([ana.id, ben.id]);
+    const terms = { room: code, edition: 9, deputies: [ben.id, eve.id] };
+    const delegation = await signDelegation(terms, textSignerOf(ben));
+    await expectRefused(await signedBy(ben, { delegation }), 'another founder');
+  });
+
+  test('[T1] cannot remove the founder, lock it out or call it a bot', async () => {
+    const door = { ...openDoor, removed: [ana.id] };
+    await expectRefused(await signedBy(ben, { door }), 'removal of a facilitator');
+    const bots = [{ id: ana.id, tab: ben.id, name: 'Bot 1' }];
+    await expectRefused(await signedBy(ben, {}, { bots }), 'a facilitator a bot');
+    await deputy.orderDoor(() => ({ entry: 'locked', admitted: [], removed: [ana.id] }));
+    await spread();
+    expect(admissionOf(newestOf(guest).order, ana.id)).toBe('admitted');
+  });
+
+  test('[T1] cannot block the founder by using up numbers', async () => {
+    const changes = [{ by: ana.id, count: Number.MAX_SAFE_INTEGER }];
+    await guest.offer(await signedBy(ben, { number: authorityLimits.numberMax }, { changes }));
+    await spread();
+    await founder.order(() => ({ frozen: 1 }));
+    await spread();
+    expect(guest.newest?.charter.frozen).toBe(1);
+  });
+
+  test('[T1] is withdrawn, whatever the number of its order, and stays in a locked room', async () => {
+    await founder.orderDoor((door) => ({ ...door, entry: 'locked' }));
+    const late = await signedBy(ben, { number: authorityLimits.numberMax });
+    await guest.offer(late);
+    await founder.delegate(() => []);
+    await spread();
+    await guest.offer(late);
+    await deputy.order(() => ({ frozen: 1 }));
+    await spread();
+    expect(guest.facilitators).toEqual([ana.id]);
+    expect(guest.newest?.charter.frozen).toBeNull();
+    expect(admissionOf(newestOf(guest).order, ben.id)).toBe('admitted');
+    await expectRefused(await signedBy(ben), 'no facilitator');
+  });
+
+  test('is not made if the list is full', async () => {
+    const many = Array.from({ length: authorityLimits.deputiesMax }, () => newKeys().id);
+    await founder.delegate((deputies): MemberId[] => [...deputies, ...many]);
+    expect(founder.facilitators).toEqual([ana.id, ben.id]);
+  });
+});
+
+describe('when two facilitators order at once', () => {
+  test('[T1] the founder wins the tie, and the change of the deputy is made again', async () => {
+    await founder.order(() => ({ frozen: 1 }));
+    await deputy.orderDoor((door) => ({ ...door, removed: [eve.id] }));
+    for (const from of [deputy, founder, deputy]) await guest.offer(newestOf(from));
+    expect(guest.newest).toBe(founder.newest);
+    await spread();
+    expect(guest.newest).toMatchObject({
+      charter: { frozen: 1 },
+      order: { door: { removed: [eve.id] } },
+    });
+  });
+
+  test('each change is made exactly once', async () => {
+    const heal = ({ heals }: Charter) => ({ heals: heals + 1 });
+    for (const keeper of [founder, founder, deputy, deputy, deputy]) await keeper.order(heal);
+    await spread();
+    expect(guest.newest?.charter.heals).toBe(5);
+  });
+
+  test('a change that was lost long ago is not made again', async () => {
+    await deputy.order(() => ({ frozen: 1 }));
+    clock.advance(repeatedWithinMs + 1);
+    await founder.order(() => ({ lies: false }));
+    await spread();
+    expect(guest.newest?.charter).toMatchObject({ frozen: null, lies: false });
+  });
+});
+
+test('a stored charter of an older version is left unread, and the founder begins again', async () => {
+  const value = { charter: { version: 6, room: code }, succession: [] };
+  const keeper = keeperOf(ana, { get: () => ({ ok: true, value }) });
+  await keeper.load();
+  expect(keeper.newest).toBeNull();
+  await keeper.order(() => ({}));
+  expect(keeper.newest?.charter).toMatchObject({ version: 7, genesis: null });
+});
+
+test('an order is not lost if the next one arrives while the disk still writes it', async () => {
+  const order = async (change: Partial<Charter>): Promise<unknown> => {
+    await founder.order(() => change);
+    return slow.offer(newestOf(founder));
+  };
+  let writes = 0;
+  const told: Adopted[] = [];
+  const slow = keeperOf(cleo, {
+    put: () => ++writes === 2 && order({ lies: false }),
+    adopted: (news) => told.push(news),
+  });
+  await order({});
+  await order({ heals: 1 });
+  expect(told.at(-1)).toMatchObject({ before: { heals: 0 }, charter: { heals: 1, lies: false } });
+});

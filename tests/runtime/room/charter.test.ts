@@ -1,0 +1,128 @@
+import { bytesToHex } from '@noble/hashes/utils.js';
+import * as v from 'valibot';
+import { describe, expect, test } from 'vitest';
+import { charterProblem, signGenesis } from '#runtime/room/charter/charter.ts';
+import {
+  clusterOf,
+  genesisDigest,
+  genesisSchema,
+  rosterProblem,
+  settingOf,
+  versionProblem,
+  type Genesis,
+} from '#runtime/room/epoch/genesis.ts';
+import { createIdentity, createSigner } from '#runtime/room/seats/identity.ts';
+import { firstOrder } from './first-order.ts';
+import { protocolNamed } from '#protocols/registry.ts';
+import { browserThread } from '#runtime/platform/browser-thread.ts';
+
+const ana = createIdentity(browserThread);
+const ben = createIdentity(browserThread);
+const room = 'K7PQ2X';
+const named = { platform: browserThread, code: room, founder: ana.id };
+const seat = ({ id, publicKey }: typeof ana, name: string): Genesis['roster'][number] => ({
+  id,
+  publicKey: bytesToHex(publicKey),
+  name,
+});
+const genesis: Genesis = {
+  version: 1,
+  room,
+  epoch: 1,
+  protocol: 'raft',
+  protocolVersion: 1,
+  bug: null,
+  switches: [],
+  profile: 'fast',
+  roster: [seat(ana, 'Ana'), seat(ben, 'Ben')],
+  carried: null,
+  createdAt: 1,
+};
+
+async function signed(change: Partial<Genesis> = {}, by = ana) {
+  const signer = await createSigner(browserThread, by);
+  const founding = await signGenesis({ ...genesis, ...change }, signer);
+  return firstOrder(room, { genesis: founding }, signer);
+}
+
+test('a page whose protocol is older or newer than the epoch says so', () => {
+  const { version } = protocolNamed('raft');
+  const problem = (protocolVersion: number) => versionProblem({ ...genesis, protocolVersion });
+  expect(problem(version)).toBeNull();
+  expect(problem(version - 1)).toMatch(/^This epoch runs an older Raft than this page has/);
+  expect(problem(version + 1)).toMatch(/^This epoch runs a newer Raft/);
+});
+
+describe('a charter', () => {
+  test('of the facilitator is valid', async () => {
+    expect(await charterProblem(await signed(), named)).toBeNull();
+  });
+
+  test('of another room is not', async () => {
+    expect(await charterProblem(await signed(), { ...named, code: 'AAAAAA' })).toContain(
+      'another room',
+    );
+  });
+
+  test('that was changed after it was signed is not', async () => {
+    const honest = await signed();
+    const forged = { ...honest, charter: { ...honest.charter, frozen: 7 } };
+    expect(await charterProblem(forged, named)).toContain('did not write');
+  });
+
+  test('whose genesis has a false signature is not', async () => {
+    const founding = await signGenesis(genesis, await createSigner(browserThread, ben));
+    const claimed = { ...founding, publicKey: bytesToHex(ana.publicKey) };
+    const mixed = await firstOrder(
+      room,
+      { genesis: claimed },
+      await createSigner(browserThread, ana),
+    );
+    expect(await charterProblem(mixed, named)).toContain('genesis with a false signature');
+  });
+
+  test("whose roster gives somebody's seat to another key is not", async () => {
+    const stolen = { ...seat(ana, 'Ana'), publicKey: bytesToHex(ben.publicKey) };
+    expect(await charterProblem(await signed({ roster: [stolen] }), named)).toContain(
+      'roster whose ids',
+    );
+  });
+});
+
+describe('a genesis', () => {
+  test('names its cluster by its whole content', () => {
+    expect(clusterOf(genesis)).toBe(genesisDigest(genesis).slice(0, 16));
+    const others: Partial<Genesis>[] = [
+      { epoch: 2 },
+      { profile: 'wifi' },
+      { profile: { tripMs: 45 } },
+      { roster: [...genesis.roster].reverse() },
+      { carried: { cluster: '0'.repeat(64), index: 3, state: '1'.repeat(64) } },
+      { createdAt: 2 },
+    ];
+    const digests = others.map((change) => genesisDigest({ ...genesis, ...change }));
+    expect(new Set([...digests, genesisDigest(genesis)]).size).toBe(others.length + 1);
+  });
+
+  test('may take its pace from a round trip, within bounds', () => {
+    const measured = { ...genesis, profile: { tripMs: 130 } };
+    expect(v.is(genesisSchema, measured)).toBe(true);
+    expect(settingOf(measured).timing).toMatchObject({ electionTicksMin: 1_500 });
+    for (const tripMs of [0, -1, 1.5, 5_001, 2 ** 52]) {
+      expect(v.is(genesisSchema, { ...genesis, profile: { tripMs } })).toBe(false);
+    }
+  });
+
+  test('with switches that exclude each other is invalid', () => {
+    const both = { ...genesis, protocol: 'hotstuff', switches: ['reputation', 'steady-leaders'] };
+    expect(v.is(genesisSchema, { ...both, switches: ['reputation'] })).toBe(true);
+    expect(v.is(genesisSchema, both)).toBe(false);
+    expect(v.is(genesisSchema, { ...both, protocol: 'pbft' })).toBe(true);
+  });
+
+  test('needs as many seats as its protocol takes', () => {
+    expect(rosterProblem('raft', 5)).toBeNull();
+    expect(rosterProblem('raft', 0)).toContain('at least one seat');
+    expect(rosterProblem('raft', 32)).toContain('at most 31');
+  });
+});

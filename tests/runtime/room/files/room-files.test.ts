@@ -1,0 +1,113 @@
+/** Which file a seat runs, and what it tells the others. */
+import { beforeEach, expect, test } from 'vitest';
+import type { Json } from '#protocols/shared/contract/replica.ts';
+import { sourceCharactersMax } from '#protocols/shared/contract/sandbox.ts';
+import { sampleSource } from '#protocols/own/sample.ts';
+import { isBuiltIn, protocolNames, roomProtocolNames } from '#protocols/registry.ts';
+import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
+import type { FileMessage } from '#runtime/room/files/messages.ts';
+import { RoomFiles } from '#runtime/room/files/room-files.ts';
+import { sampleFile, type StudentDraft } from '#runtime/room/files/seat-file.ts';
+import { roomRows } from '#runtime/room/guard/table.ts';
+import { browserThread } from '#runtime/platform/browser-thread.ts';
+import { member } from '../guard/desk.ts';
+
+const ana = member(0);
+const ben = member(1);
+let stored: Map<string, Json>;
+let draft: StudentDraft | null;
+let said: FileMessage[];
+let done: string[];
+let facilitators = [ana];
+let files: RoomFiles;
+
+const run = {
+  setting: { protocol: 'own', cluster: 'first' },
+  machine: { crash: () => done.push('crash') },
+  restart: () => done.push('restart'),
+} as unknown as EpochRun;
+
+/** Ben's, after a load of his page. */
+async function loaded(): Promise<RoomFiles> {
+  const made = new RoomFiles({
+    platform: browserThread,
+    self: ben,
+    code: 'K7PQ2X',
+    seat: {
+      get: (key) => Promise.resolve({ ok: true, value: stored.get(key) }),
+      put: (key, value) => (stored.set(key, value), Promise.resolve({ ok: true })),
+    },
+    draft: () => draft,
+    run: () => run,
+    facilitators: () => facilitators,
+    tellAll: (message) => said.push(message),
+    changed: () => undefined,
+  });
+  await made.load();
+  return made;
+}
+
+beforeEach(async () => {
+  stored = new Map();
+  draft = { source: 'mine', passed: [1, 2], isForeign: false };
+  said = [];
+  done = [];
+  facilitators = [ana];
+  files = await loaded();
+});
+
+test('only rooms know the protocol of files', () => {
+  expect(roomProtocolNames.filter((name) => !isBuiltIn(name))).toEqual(['own']);
+  expect(protocolNames).toEqual(roomProtocolNames.filter(isBuiltIn));
+});
+
+test('a seat runs its draft, and tells its stages but not its text', async () => {
+  expect(await files.sourceIn('first')).toBe('mine');
+  expect(said).toEqual([{ type: 'fileClaim', runs: 'draft', passed: [1, 2] }]);
+});
+
+test.each([
+  ['no draft', null],
+  ['a draft from a link', { source: 'theirs', passed: [], isForeign: true }],
+  [
+    'a draft that is too long',
+    { source: ' '.repeat(sourceCharactersMax + 1), passed: [], isForeign: false },
+  ],
+])('with %s, a seat runs the sample', async (_, given) => {
+  draft = given;
+  expect(await files.sourceIn('first')).toBe(sampleSource);
+});
+
+test('an edit reaches the replica with the next epoch, not with a restart or a reload', async () => {
+  await files.sourceIn('first');
+  draft = { source: 'edited', passed: [], isForeign: false };
+  files.readDraft();
+  expect(done).toEqual([]);
+  expect(await files.sourceIn('first')).toBe('mine');
+  expect(await (await loaded()).sourceIn('first')).toBe('mine');
+  expect(await files.sourceIn('second')).toBe('edited');
+});
+
+test('a choice restarts the replica, and holds after a reload and in later epochs', async () => {
+  await files.sourceIn('first');
+  files.choose(sampleFile);
+  expect(done).toEqual(['crash', 'restart']);
+  expect(await (await loaded()).sourceIn('second')).toBe(sampleSource);
+});
+
+test('an offer runs nothing, and ends with its sender’s word or rights', async () => {
+  files.onMessage(ana, { type: 'fileOffer', source: 'hers' });
+  expect(files.state.offer).toEqual({ from: ana, source: 'hers' });
+  expect([await files.sourceIn('first'), done]).toEqual(['mine', []]);
+  facilitators = [];
+  expect(files.state.offer).toBeNull();
+  facilitators = [ana];
+  files.onMessage(ana, { type: 'fileOffer', source: null });
+  expect(files.state.offer).toBeNull();
+});
+
+test('[T3] only facilitators offer, and the longest file fits the row', () => {
+  const offer = { type: 'fileOffer', source: '\u0001'.repeat(sourceCharactersMax) };
+  expect(roomRows.fileOffer.from).toEqual(['facilitator']);
+  expect(JSON.stringify(offer).length).toBeLessThan(roomRows.fileOffer.kB * 1_000);
+});

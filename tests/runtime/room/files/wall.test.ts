@@ -1,0 +1,49 @@
+/** What a wall says of a cluster of files, also when a seat reports falsely. */
+import * as v from 'valibot';
+import { expect, test } from 'vitest';
+import { ownInRoom, type Breach } from '#protocols/own/room-outline.ts';
+import type { SeatView } from '#ui/cluster/model/seat.ts';
+import { wallWarning } from '#ui/cluster/protocols/own/wall.ts';
+import { member } from '../guard/desk.ts';
+
+const twoVotes: Breach = { rule: 'two votes', term: 3, index: 0, candidates: [0, 2] };
+const leads = { role: 'leader' };
+
+/** Ana, Ben and Cleo, with these parts of their summaries. */
+const seatsWith = (summaries: readonly object[], fork: SeatView['fork'] = null): SeatView[] =>
+  ['Ana', 'Ben', 'Cleo'].map((name, i) => {
+    const summary = { role: 'follower', term: 3, ...summaries[i] };
+    return { id: member(i), name, condition: 'running', summary, fork } as SeatView;
+  });
+
+test('it is silent while one seat leads and nobody reports anything', () => {
+  expect(wallWarning(seatsWith([leads]))).toBe('');
+});
+
+test('it names the replica that voted twice, and both leaders', () => {
+  expect(wallWarning(seatsWith([leads, { detail: twoVotes }, leads]))).toBe(
+    'Ben’s replica voted twice in term 3: for Ana and for Cleo. Ana and Cleo each say that they lead term 3.',
+  );
+});
+
+test('[T4] a false claim to lead, or a false digest, blames nobody', () => {
+  const sides = [
+    { digest: 'aa', seats: [member(0), member(1)] },
+    { digest: 'bb', seats: [member(2)] },
+  ];
+  const forked = seatsWith([], { of: 'command', index: 4, sides });
+  for (const seats of [seatsWith([leads, {}, leads]), forked]) {
+    expect(wallWarning(seats)).toMatch(/The messages do not show who is wrong\.$/);
+  }
+});
+
+test('[T4] a report can name no culprit and carry no text, and cannot hide another report', () => {
+  const { detail = v.never() } = ownInRoom;
+  expect(v.is(detail, twoVotes)).toBe(true);
+  expect(v.is(detail, { ...twoVotes, replica: member(1) })).toBe(false);
+  expect(v.is(detail, { ...twoVotes, rule: 'Ben cheats' })).toBe(false);
+  const invented = { detail: { ...twoVotes, candidates: [0, 99] } };
+  expect(wallWarning(seatsWith([invented, { detail: twoVotes }]))).toBe(
+    'Ana’s replica voted twice in term 3: for itself and for somebody. Ben’s replica broke a rule too.',
+  );
+});

@@ -1,0 +1,33 @@
+/** A freeze lapses, but not while people step by hand. */
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { freezeMsMax } from '#runtime/room/charter/charter.ts';
+import { Freeze } from '#runtime/room/epoch/freeze.ts';
+import { PlainClock } from '#runtime/tab/clock.ts';
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+test.each([true, false])('a step prolongs a freeze only by hand (by hand: %s)', (byHand) => {
+  const changes: boolean[] = [];
+  const freeze = new Freeze(new PlainClock(), (frozen) => changes.push(frozen));
+  freeze.order({ frozen: 1, byHand });
+  vi.advanceTimersByTime(freezeMsMax - 1);
+  freeze.prolong();
+  vi.advanceTimersByTime(freezeMsMax - 1);
+  expect(freeze.frozen).toBe(byHand);
+  vi.advanceTimersByTime(1);
+  // A late step does not freeze the room again.
+  freeze.prolong();
+  expect(changes).toEqual([true, false]);
+});
+
+test('[T1] a freeze ends while all facilitators are gone, and holds again when one is back', () => {
+  const changes: boolean[] = [];
+  const freeze = new Freeze(new PlainClock(), (frozen) => changes.push(frozen));
+  freeze.order({ frozen: 1, byHand: true });
+  freeze.suspend();
+  freeze.suspend();
+  expect([freeze.until, freeze.isByHand]).toEqual([null, false]);
+  freeze.resume();
+  expect(changes).toEqual([true, false, true]);
+});

@@ -1,0 +1,35 @@
+/** What moderation reads of a session, without links: members, a charter and a door. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { firstCharter } from '#runtime/room/charter/charter.ts';
+import { Members } from '#runtime/room/members.ts';
+import { Moderation } from '#runtime/room/moderation/moderation.ts';
+import type { Moderate } from '#runtime/room/moderation/orders.ts';
+
+export class ModeratedRoom {
+  charter = firstCharter('ABCDEF');
+  door = { removed: [] as readonly MemberId[] };
+  readonly gossip = { members: new Members() };
+  readonly moderation: Moderation = new Moderation(this);
+
+  /** @param typed the names of those who are here, by id */
+  constructor(typed: Readonly<Record<string, string>>) {
+    for (const [id, name] of Object.entries(typed)) this.arrive(id as MemberId, name);
+  }
+
+  arrive(id: MemberId, name: string): void {
+    this.gossip.members.note(id, { name, present: true });
+  }
+
+  order(change: Moderate): void {
+    const { moderation } = this.charter;
+    this.charter = { ...this.charter, moderation: { ...moderation, ...change(moderation) } };
+  }
+
+  remove(id: MemberId): void {
+    this.door = { removed: [...this.door.removed, id] };
+  }
+
+  namesOf(...ids: readonly MemberId[]): readonly string[] {
+    return ids.map((id) => this.moderation.nameOf(id));
+  }
+}

@@ -1,0 +1,96 @@
+/** The epoch that waits in a charter, and the orders that change it. */
+import { bytesToHex } from '@noble/hashes/utils.js';
+import * as v from 'valibot';
+import { expect, test } from 'vitest';
+import { openDoor } from '#signaling/rules/authority.ts';
+import {
+  type Charter,
+  charterProblem,
+  firstCharter,
+  type NextEpoch,
+  signGenesis,
+} from '#runtime/room/charter/charter.ts';
+import { dealFor, withEpoch, withNext, withoutRemoved } from '#runtime/room/charter/next-epoch.ts';
+import { type Genesis, genesisSchema } from '#runtime/room/epoch/genesis.ts';
+import { type Keys, newKeys } from '../mesh/members.ts';
+import { firstOrder } from './first-order.ts';
+import { browserThread } from '#runtime/platform/browser-thread.ts';
+
+const { randomBytes } = browserThread;
+
+const room = 'ABCDEF';
+const ana = newKeys();
+const ben = newKeys();
+const cleo = newKeys();
+const dan = newKeys();
+const eva = newKeys();
+const seatOf = ({ id, publicKey }: Keys) => ({ id, publicKey: bytesToHex(publicKey), name: 'Ana' });
+
+function nextOf(seats: readonly Keys[], change: Partial<Genesis> = {}): NextEpoch {
+  const roster = seats.map(seatOf);
+  const draft: Genesis = {
+    version: 1,
+    room,
+    epoch: 2,
+    protocol: 'raft',
+    protocolVersion: 1,
+    profile: 'wifi',
+    roster,
+    ...dealFor(change.protocol ?? 'raft', roster, randomBytes),
+    carried: null,
+    bug: null,
+    switches: [],
+    createdAt: 1,
+    ...change,
+  };
+  return { draft, bots: [], toHall: [] };
+}
+
+const waiting = (next: NextEpoch): Charter => withNext(firstCharter(room), next);
+const seatsIn = (next: NextEpoch | null) => next?.draft.roster.map(({ id }) => id);
+
+test('an equal plan keeps the draft with its random keys, and another plan replaces it', () => {
+  const dealt = () => nextOf([ana, ben, cleo, dan], { protocol: 'commoncoin' });
+  const charter = waiting(dealt());
+  expect(withNext(charter, dealt())).toEqual(charter);
+  expect(seatsIn(withNext(charter, nextOf([ana])).next)).toEqual([ana.id]);
+});
+
+test('the order ends a freeze', () => {
+  const frozen = { ...firstCharter(room), frozen: 1, byHand: true };
+  expect(withNext(frozen, nextOf([ana]))).toMatchObject({ frozen: null, byHand: false });
+});
+
+test('removed people and bots lose their seats, as long as the protocol has enough', () => {
+  const raft = { ...nextOf([ana, ben, cleo, dan]), bots: [cleo.id, dan.id] };
+  const bots = [{ id: dan.id, tab: ana.id, name: 'Bot 2' }];
+  expect(seatsIn(withoutRemoved(raft, [ben.id], bots, randomBytes))).toEqual([ana.id, dan.id]);
+  const dealt = nextOf([ana, ben, cleo, dan, eva], { protocol: 'commoncoin' });
+  const left = withoutRemoved(dealt, [ben.id, cleo.id], [], randomBytes);
+  expect(seatsIn(left)).toEqual([ana.id, cleo.id, dan.id, eva.id]);
+  expect(v.is(genesisSchema, left.draft)).toBe(true);
+});
+
+test('voters go to the hall with the epoch that begins, unless it has a seat for them after all', async () => {
+  const first = waiting({ ...nextOf([ana, cleo]), toHall: [ben.id] });
+  const charter = withNext(first, { ...nextOf([ana]), toHall: [cleo.id] });
+  const door = { ...openDoor, hall: { members: [ben.id, cleo.id, dan.id] } };
+  const signed = await signGenesis(nextOf([ana, cleo]).draft, ana);
+  const after = withEpoch({ charter, door }, signed, ana.id, []);
+  expect(after.charter).toMatchObject({ genesis: signed, next: null });
+  expect(after.door.hall?.members).toEqual([cleo.id, dan.id]);
+});
+
+test('a draft that would not hold as a genesis is refused', async () => {
+  const genesis = await signGenesis(nextOf([ana], { epoch: 1 }).draft, ana);
+  const problemOf = async (next: NextEpoch) =>
+    charterProblem(await firstOrder(room, { genesis, next }, ana), {
+      code: room,
+      founder: ana.id,
+      platform: browserThread,
+    });
+  expect(await problemOf(nextOf([ana, ben]))).toBeNull();
+  expect(await problemOf(nextOf([ana], { epoch: 1 }))).toContain('does not follow');
+  expect(await problemOf(nextOf([ana], { room: 'AAAAAA' }))).toContain('does not follow');
+  expect(await problemOf(nextOf([{ ...ben, id: cleo.id }]))).toContain('roster whose ids');
+});

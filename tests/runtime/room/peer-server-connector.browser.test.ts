@@ -1,0 +1,270 @@
+/** Rooms without a server of ours, over a real PeerServer: which tab hosts signaling, and what it says. */
+import { afterEach, describe, expect, inject, test } from 'vitest';
+import { bytesToHex } from '@noble/hashes/utils.js';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { claimLine, type PeerLine } from '#runtime/mesh/webrtc/peerjs-line.ts';
+import { roomCodeOf } from '#runtime/room/entry/rendezvous.ts';
+import { PeerServerConnector } from '#runtime/room/entry/peer-server-connector.ts';
+import { createSeat, forgetSeat, type Seat } from '#runtime/room/seats/seats.ts';
+import { SignalingClient, type SignalingEvent } from '#runtime/room/entry/signaling-client.ts';
+import { PlainClock } from '#runtime/tab/clock.ts';
+import { textSignerOf } from '#runtime/room/charter/charter.ts';
+import {
+  openDoor,
+  signDelegation,
+  signOrder,
+  type Door,
+  type SignedOrder,
+} from '#signaling/rules/authority.ts';
+import {
+  signalingErrors,
+  peerIdOf,
+  slotMax,
+  type SignalingError,
+} from '#signaling/rules/messages.ts';
+import { browserPage } from '#runtime/platform/browser.ts';
+import { until } from '../mesh/until.ts';
+
+const server = new URL(inject('peerServer'));
+const clock = new PlainClock();
+
+class Tab {
+  readonly events: SignalingEvent[] = [];
+  readonly client: SignalingClient;
+  /** The newest order that it knows. */
+  order: SignedOrder | null = null;
+
+  constructor(
+    readonly seat: Seat,
+    readonly connector: PeerServerConnector,
+  ) {
+    const { id, name, signer } = seat;
+    const member = { id, name, publicKey: bytesToHex(signer.publicKey) };
+    this.client = new SignalingClient({
+      open: connector.open,
+      member,
+      signer,
+      clock,
+      order: () => this.order,
+      random: () => 0,
+    });
+    this.client.on((event) => {
+      connector.heed(event);
+      this.events.push(event);
+    });
+  }
+
+  get joined(): Extract<SignalingEvent, { type: 'joined' }> | undefined {
+    return this.events.findLast((event) => event.type === 'joined');
+  }
+
+  /** The page closes without a goodbye. */
+  vanish(): void {
+    this.connector.close();
+    this.client.leave();
+  }
+
+  async inside(): Promise<void> {
+    await until(`${this.seat.name} is inside`, () => this.client.connected);
+  }
+
+  async refused(): Promise<SignalingError> {
+    await until(`${this.seat.name} is refused`, () => this.client.state.state === 'refused');
+    const { state } = this.client;
+    return state.state === 'refused' ? state.error : 'bad-message';
+  }
+}
+
+let tabs: Tab[] = [];
+let lines: PeerLine[] = [];
+afterEach(async () => {
+  for (const tab of tabs) {
+    tab.vanish();
+    tab.seat.close();
+    await forgetSeat(browserPage, tab.seat.id);
+  }
+  for (const line of lines) line.close();
+  tabs = [];
+  lines = [];
+});
+
+async function newTab(name: string, at: URL = server): Promise<Tab> {
+  const created = await createSeat(browserPage, { room: '', name, role: 'member' });
+  if (!created.ok) throw new Error(created.error);
+  const { seat } = created;
+  const tab = new Tab(
+    seat,
+    new PeerServerConnector({ seat, server: at, iceServers: [], clock, patience: clock }),
+  );
+  tabs.push(tab);
+  return tab;
+}
+
+async function claim(id: string): Promise<void> {
+  const outcome = await claimLine({ server, id, token: 'theirs', iceServers: [], clock });
+  if (!outcome.ok) throw new Error(outcome.why);
+  lines.push(outcome.line);
+}
+
+async function orderBy({ seat }: Tab, room: string, door: Door, number = 1): Promise<SignedOrder> {
+  const signer = textSignerOf(seat.signer);
+  const delegation = await signDelegation({ room, edition: 0, deputies: [] }, signer);
+  return signOrder({ delegation, number, door, charter: '0'.repeat(64) }, signer);
+}
+
+/** A room of Ana's, with Ben in it. */
+async function openRoom(): Promise<{ ana: Tab; ben: Tab; code: string }> {
+  const ana = await newTab('Ana');
+  const ben = await newTab('Ben');
+  ana.client.enter({ type: 'create' });
+  await ana.inside();
+  const code = ana.joined?.code ?? '';
+  ben.client.enter({ type: 'join', code, founder: ana.seat.id });
+  await ben.inside();
+  ben.order = await orderBy(ana, code, openDoor, 0);
+  return { ana, ben, code };
+}
+
+describe('by a PeerServer', () => {
+  test('the tab that opens a room hosts signaling, and says who is where', async () => {
+    const { ana, ben, code } = await openRoom();
+    expect(code).toBe(roomCodeOf(ana.seat.id));
+    expect(ben.joined).toMatchObject({ founder: ana.seat.id });
+    expect(ben.joined?.members.map(({ name, slot }) => [name, slot])).toEqual([
+      ['Ana', 1],
+      ['Ben', 2],
+    ]);
+    const arrived = ana.events.find((event) => event.type === 'arrived');
+    expect(arrived).toMatchObject({ member: { id: ben.seat.id, slot: 2 } });
+  });
+
+  test('the signaling host follows the server’s rules: names, locks and removals', async () => {
+    const { ana, ben, code } = await openRoom();
+    const other = await newTab('ben');
+    const late = await newTab('Zoe');
+    other.client.enter({ type: 'join', code });
+    expect(await other.refused()).toBe('name-taken');
+    ben.client.carry(await orderBy(ben, code, { ...openDoor, removed: [ana.seat.id] }));
+    await until('it is refused', () => ben.events.some(({ type }) => type === 'failed'));
+    const order = await orderBy(ana, code, {
+      entry: 'locked',
+      admitted: [],
+      removed: [ben.seat.id],
+    });
+    ana.client.carry(order);
+    await until('it is out', () => ben.events.some(({ type }) => type === 'keptOut'));
+    expect(ben.events).toContainEqual({ type: 'keptOut', order });
+    late.client.enter({ type: 'join', code });
+    expect(await late.refused()).toBe('room-locked');
+  });
+
+  test('[T7] a guest waits at the signaling host until an order admits it', async () => {
+    const { ana, ben, code } = await openRoom();
+    const zoe = await newTab('Zoe');
+    const door: Door = { entry: 'approval', admitted: [], removed: [] };
+    ana.client.carry(await orderBy(ana, code, door));
+    await until('Ben waits', () => ben.client.state.state === 'waiting');
+    zoe.client.enter({ type: 'join', code });
+    await until('Zoe waits', () => zoe.client.state.state === 'waiting');
+    ana.client.carry(await orderBy(ana, code, { ...door, admitted: [zoe.seat.id] }, 2));
+    await zoe.inside();
+  });
+
+  test('a dial request reaches the member that it is for', async () => {
+    const { ana, ben } = await openRoom();
+    const heard: [MemberId, string][] = [];
+    ben.client.onSignal((from, data) => heard.push([from, data]));
+    ana.client.send(ben.seat.id, 'knock');
+    await until('it is heard', () => heard.length === 1);
+    expect(heard).toEqual([[ana.seat.id, 'knock']]);
+    let missed: MemberId | null = null;
+    ben.client.onUndelivered((to) => (missed = to));
+    ben.client.send('0'.repeat(32) as MemberId, 'knock');
+    await until('it is missed', () => missed !== null);
+  });
+
+  test('when the tab that hosts signaling goes, another one takes over, and everybody is back', async () => {
+    const { ana, ben, code } = await openRoom();
+    const cleo = await newTab('Cleo');
+    cleo.client.enter({ type: 'join', code });
+    await cleo.inside();
+    ana.vanish();
+    const isBack = ({ events }: Tab) => events.filter(({ type }) => type === 'joined').length > 1;
+    await until('both are back', () => isBack(ben) && isBack(cleo));
+    const dan = await newTab('Dan');
+    dan.client.enter({ type: 'join', code });
+    await dan.inside();
+    expect(dan.joined).toMatchObject({ founder: ana.seat.id });
+    expect(dan.joined?.members.map(({ name }) => name).sort()).toEqual(['Ben', 'Cleo', 'Dan']);
+    // The lowest place that is free.
+    expect(dan.joined?.members.find(({ name }) => name === 'Dan')).toMatchObject({ slot: 1 });
+  });
+
+  test('a seat has its place again after a reload', async () => {
+    const { ana, ben, code } = await openRoom();
+    const cleo = await newTab('Cleo');
+    cleo.client.enter({ type: 'join', code });
+    await cleo.inside();
+    ben.vanish();
+    const { seat } = cleo;
+    const connector = new PeerServerConnector({
+      seat,
+      server,
+      iceServers: [],
+      clock,
+      patience: clock,
+    });
+    cleo.vanish();
+    const again = new Tab(seat, connector);
+    tabs.push(again);
+    again.client.enter({ type: 'resume', code, founder: ana.seat.id });
+    await again.inside();
+    expect(again.joined?.members.find(({ id }) => id === seat.id)).toMatchObject({ slot: 3 });
+  });
+
+  test('a code whose place 0 is taken opens no room', async () => {
+    const tab = await newTab('Ana');
+    await claim(peerIdOf(roomCodeOf(tab.seat.id), 0));
+    tab.client.enter({ type: 'create' });
+    expect(await tab.refused()).toBe('code-taken');
+  });
+
+  // In one test, since the PeerServer takes five seconds to say that nobody holds place 0.
+  test('an empty room does not exist, and one without a free place is full', async () => {
+    const ana = await newTab('Ana');
+    ana.client.enter({ type: 'join', code: roomCodeOf(ana.seat.id) });
+    const ben = await newTab('Ben');
+    const code = roomCodeOf(ben.seat.id);
+    const slots = Array.from({ length: slotMax }, (_, i) => i + 1);
+    await Promise.all(slots.map((slot) => claim(peerIdOf(code, slot))));
+    ben.client.enter({ type: 'join', code });
+    expect(await ana.refused()).toBe('no-such-room');
+    expect(await ben.refused()).toBe('room-full');
+  });
+
+  test('a missing PeerServer is reported in words, and tried again', async () => {
+    const tab = await newTab('Ana', new URL('http://localhost:9/'));
+    tab.client.enter({ type: 'create' });
+    await until('it is said', () => tab.client.state.state === 'reconnecting');
+    expect(tab.client.state).toMatchObject({ why: 'The PeerServer does not answer.' });
+  });
+
+  test('a browser without WebRTC is told that nothing can relay for it', async () => {
+    const had = globalThis.RTCPeerConnection;
+    Object.assign(globalThis, { RTCPeerConnection: undefined });
+    try {
+      const tab = await newTab('Ana');
+      tab.client.enter({ type: 'create' });
+      const error = await tab.refused();
+      expect(signalingErrors[error]).toContain('no Synod server');
+    } finally {
+      Object.assign(globalThis, { RTCPeerConnection: had });
+    }
+  });
+
+  test('the signaling host cannot name itself the founder of another’s room', async () => {
+    const { ana, ben, code } = await openRoom();
+    expect(ben.connector.mayBeFounder(ana.seat.id, code)).toBe(true);
+    expect(ben.connector.mayBeFounder(ben.seat.id, code)).toBe(false);
+  });
+});

@@ -1,0 +1,38 @@
+/** An idle tab sends few reports about its machine, and holds no news back. */
+import { expect, test } from 'vitest';
+import { noSettings } from '#runtime/controls/actions.ts';
+import type { MachineReport, TabPace } from '#runtime/room/messages.ts';
+import { ReportFilter, reportMs } from '#runtime/room/reports.ts';
+
+const calm: TabPace = { presence: 'visible', lagMs: 2, pageLagMs: 3, sleeps: 0, sleptMs: 0 };
+const reportOf = (over: Partial<MachineReport>): MachineReport => ({
+  type: 'machine',
+  cluster: '',
+  condition: 'running',
+  incarnation: 1,
+  ...noSettings,
+  pace: calm,
+  ...over,
+});
+
+/** The seconds in which a report is sent, if it changes in second 1. */
+function sent(change: Partial<MachineReport>, trace: 'traced' | 'silent' = 'traced'): number[] {
+  const filter = new ReportFilter();
+  return [0, 1, 2, 3, 4].filter((second) => {
+    if (trace === 'traced') filter.traced(second * reportMs - 500);
+    return filter.passes(reportOf(second < 1 ? {} : change), second * reportMs);
+  });
+}
+
+test('an unchanged report is repeated every three seconds, and every second if no trace shows that the replica lives', () => {
+  expect(sent({ pace: { ...calm, lagMs: 9 } })).toEqual([0, 3]);
+  expect(sent({}, 'silent')).toEqual([0, 1, 2, 3, 4]);
+});
+
+test.each<Partial<MachineReport>>([
+  { condition: 'paused' },
+  { pace: { ...calm, lagMs: 1_200 } },
+  { pace: { ...calm, presence: 'hidden' } },
+])('the change %j is sent at once', (change) => {
+  expect(sent(change)).toEqual([0, 1, 4]);
+});

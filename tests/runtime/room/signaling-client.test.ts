@@ -1,0 +1,355 @@
+import { once } from 'node:events';
+import type { AddressInfo } from 'node:net';
+import { ed25519 } from '@noble/curves/ed25519.js';
+import { hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { WebSocketServer, WebSocket as Socket } from 'ws';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import {
+  signalingErrors,
+  proofText,
+  type PresentMember,
+  type ToTab,
+} from '#signaling/rules/messages.ts';
+import { overWebSocket, type OpenSignalingLine } from '#runtime/room/entry/signaling-line.ts';
+import {
+  SignalingClient,
+  type SignalingEvent,
+  type SignalingClientOptions,
+} from '#runtime/room/entry/signaling-client.ts';
+import { PlainClock } from '#runtime/tab/clock.ts';
+import { browserPage } from '#runtime/platform/browser.ts';
+import { ManualClock } from '../mesh/manual-clock.ts';
+import { newKeys } from '../mesh/members.ts';
+import { until } from '../mesh/until.ts';
+import { identity, orderOf } from '../../signaling/identity.ts';
+import { isFullSize } from '../../setup/size.ts';
+
+const nonce = '0123456789abcdef0123456789abcdef';
+const keys = newKeys();
+const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex');
+const member: PresentMember = { id: keys.id, publicKey: hex(keys.publicKey), name: 'Ana' };
+const other = newKeys().id;
+const order = orderOf('ABCDEF', identity('Leo'));
+const news = { type: 'departed', member: other } as const;
+
+/** A signaling server controlled by the test: it welcomes, notes what it is told, and sends what the test wants. */
+class FakeServer {
+  readonly sockets: Socket[] = [];
+  readonly heard: Record<string, unknown>[] = [];
+  #server: WebSocketServer | null = null;
+  #port = 0;
+
+  async open(): Promise<void> {
+    this.#server = new WebSocketServer({ port: this.#port, host: '127.0.0.1' });
+    this.#server.on('connection', (socket) => {
+      this.sockets.push(socket);
+      socket.on('message', (data) => this.heard.push(JSON.parse(String(data)) as never));
+      this.say({ type: 'welcome', nonce, iceServers: [{ urls: 'stun:127.0.0.1:3478' }] });
+    });
+    await once(this.#server, 'listening');
+    this.#port = (this.#server.address() as AddressInfo).port;
+  }
+
+  async close(): Promise<void> {
+    for (const socket of this.sockets) socket.terminate();
+    await new Promise((resolve) => this.#server?.close(resolve) ?? resolve(null));
+    this.#server = null;
+  }
+
+  get url(): string {
+    return `ws://127.0.0.1:${this.#port}/`;
+  }
+
+  say(message: ToTab): void {
+    this.sayText(JSON.stringify(message));
+  }
+
+  sayText(text: string): void {
+    this.sockets.at(-1)?.send(text);
+  }
+
+  letIn(founder = keys.id): void {
+    this.say({ type: 'joined', code: 'ABCDEF', founder, members: [member] });
+  }
+}
+
+let signaling: FakeServer;
+let client: SignalingClient;
+let events: SignalingEvent[];
+
+vi.stubGlobal('WebSocket', Socket);
+const open: OpenSignalingLine = (...line) => overWebSocket(browserPage, signaling.url)(...line);
+
+function newClient(overrides: Partial<SignalingClientOptions> = {}): void {
+  const clock = new PlainClock();
+  const given = { member, signer: keys, open, clock, order: () => order, random: () => 0 };
+  client = new SignalingClient({ ...given, ...overrides });
+  events = [];
+  client.on((event) => events.push(event));
+}
+
+async function comeIn(): Promise<void> {
+  client.enter({ type: 'create' });
+  await until('it has asked', () => signaling.heard.length === 1);
+  signaling.letIn();
+  await until('it is in', () => client.state.state === 'connected');
+}
+
+beforeEach(async () => {
+  signaling = new FakeServer();
+  await signaling.open();
+  newClient();
+});
+afterEach(async () => {
+  client.leave();
+  await signaling.close();
+});
+
+describe('coming in', () => {
+  test.each([
+    [{ type: 'create' } as const, ''],
+    [{ type: 'join', code: 'ABCDEF' } as const, 'ABCDEF'],
+    [{ type: 'resume', code: 'ABCDEF', founder: other } as const, 'ABCDEF'],
+  ])('it proves its key for the room it means: %o', async (entry, code) => {
+    client.enter(entry);
+    await until('it has asked', () => signaling.heard.length === 1);
+    const { proof, ...said } = signaling.heard[0] as { proof: string };
+    expect(said).toMatchObject({ ...entry, member });
+    const message = utf8ToBytes(proofText(nonce, code, keys.id));
+    expect(ed25519.verify(hexToBytes(proof), message, keys.publicKey)).toBe(true);
+  });
+
+  test('it is inside when the server says so, and knows the ICE servers', async () => {
+    await comeIn();
+    expect(client.connected).toBe(true);
+    expect(client.iceServers).toEqual([{ urls: 'stun:127.0.0.1:3478' }]);
+    expect(events.map(({ type }) => type)).toEqual(['state', 'state', 'joined']);
+  });
+
+  test.each(['other-version', 'bad-message'] as const)(
+    'after %s at the door, a newcomer gives up, and a member asks again',
+    async (error) => {
+      client.enter({ type: 'join', code: 'ABCDEF' });
+      await until('it has asked', () => signaling.heard.length === 1);
+      signaling.say({ type: 'error', error });
+      await until('it is refused', () => client.state.state === 'refused');
+      expect(client.state).toMatchObject({ error: 'other-version' });
+
+      // This spread takes the pause away.
+      newClient({ random: () => -0.5 });
+      client.enter({ type: 'resume', code: 'ABCDEF', founder: other });
+      await until('it has asked', () => signaling.heard.length === 2);
+      signaling.say({ type: 'error', error });
+      await until('it has asked again', () => signaling.heard.length === 3);
+      expect(client.state).toEqual({ state: 'other version' });
+    },
+  );
+
+  test('new links use the newest TURN credential', async () => {
+    await comeIn();
+    for (const credential of ['old', 'new']) {
+      signaling.say({ type: 'turn', iceServers: [{ urls: 'turn:x', username: 'u', credential }] });
+    }
+    await until('it has come', () => client.iceServers.at(-1)?.credential === 'new');
+    expect(client.iceServers.map(({ urls }) => urls)).toEqual(['stun:127.0.0.1:3478', 'turn:x']);
+  });
+
+  test('a refusal is final, and a sentence says what to do', async () => {
+    client.enter({ type: 'join', code: 'ABCDEF' });
+    await until('it has asked', () => signaling.heard.length === 1);
+    signaling.say({ type: 'error', error: 'no-such-room' });
+    await until('it knows', () => client.state.state === 'refused');
+    expect(client.state).toMatchObject({
+      error: 'no-such-room',
+      why: signalingErrors['no-such-room'],
+    });
+    await new Promise((resolve) => setTimeout(resolve, 400));
+    expect(signaling.sockets).toHaveLength(1);
+  });
+
+  test('[T2] it enters no other founder’s room than its link names', async () => {
+    client.enter({ type: 'join', code: 'ABCDEF', founder: other });
+    await until('it has asked', () => signaling.heard.length === 1);
+    signaling.letIn();
+    await until('it knows', () => client.state.state === 'refused');
+    expect(client.state).toMatchObject({ error: 'wrong-founder' });
+  });
+
+  test('a server that is too busy is asked again, with growing pauses', async () => {
+    client.enter({ type: 'join', code: 'ABCDEF' });
+    await until('it has asked', () => signaling.heard.length === 1);
+    signaling.say({ type: 'error', error: 'too-fast' });
+    await until('it asks again', () => signaling.heard.length === 2);
+    const state = expect.objectContaining({
+      state: 'reconnecting',
+      why: signalingErrors['too-fast'],
+    });
+    expect(events).toContainEqual({ type: 'state', state });
+    signaling.letIn();
+    await until('it is in', () => client.connected);
+  });
+
+  test('a server that never answers is asked again', async () => {
+    const clock = new ManualClock();
+    newClient({ clock });
+    client.enter({ type: 'create' });
+    await until('it has asked', () => signaling.heard.length === 1);
+    clock.advance(10_000);
+    expect(client.state.state).toBe('reconnecting');
+    clock.advance(1_000);
+    await until('it asks again', () => signaling.heard.length === 2);
+  });
+});
+
+describe('coming back', () => {
+  if (isFullSize) {
+    test('a restarted server is told all it needs to make the room again', async () => {
+      await comeIn();
+      await signaling.close();
+      await until('it has noticed', () => client.state.state === 'reconnecting');
+      expect(client.connected).toBe(false);
+      client.send(other, 'lost');
+      await new Promise((resolve) => setTimeout(resolve, 600));
+      await signaling.open();
+      await until('it comes back', () => signaling.heard.length === 2);
+      const known = { code: 'ABCDEF', founder: keys.id, order, member };
+      expect(signaling.heard[1]).toMatchObject({ type: 'resume', ...known });
+      signaling.letIn();
+      await until('it is in', () => client.connected);
+    });
+  }
+
+  test('after a change of network it resumes at once', async () => {
+    await comeIn();
+    client.reopen();
+    await until('it has asked again', () => signaling.heard.length === 2);
+    expect(signaling.sockets).toHaveLength(2);
+    expect(signaling.heard[1]).toMatchObject({
+      type: 'resume',
+      code: 'ABCDEF',
+      founder: keys.id,
+    });
+  });
+
+  test('a tab that was never inside opens no second room by that', async () => {
+    client.enter({ type: 'create' });
+    await until('it has asked', () => signaling.heard.length === 1);
+    client.reopen();
+    expect(client.state.state).toBe('connecting');
+    signaling.letIn();
+    await until('it is in', () => client.state.state === 'connected');
+    expect(signaling.sockets).toHaveLength(1);
+  });
+
+  test('[T2] the server’s word alone removes nobody: the member asks again', async () => {
+    await comeIn();
+    signaling.say({ type: 'error', error: 'removed' });
+    await until('it asks again', () => signaling.heard.length === 2);
+    expect(JSON.stringify(events)).not.toMatch(/removed|keptOut|refused/);
+    signaling.say({ type: 'error', error: 'removed', order });
+    await until('it knows', () => events.at(-1)?.type === 'keptOut');
+    expect(events.at(-1)).toEqual({ type: 'keptOut', order });
+  });
+
+  test('[T2] it returns to no room of another founder', async () => {
+    await comeIn();
+    client.reopen();
+    await until('it has asked again', () => signaling.heard.length === 2);
+    signaling.letIn(other);
+    await until('it asks once more', () => signaling.heard.length === 3);
+    expect(signaling.heard[2]).toMatchObject({ founder: keys.id });
+    expect(events.filter(({ type }) => type === 'joined')).toHaveLength(1);
+  });
+
+  if (isFullSize) {
+    test('a member that leaves is not reconnected', async () => {
+      await comeIn();
+      client.leave();
+      await until('the server knows', () => signaling.heard.at(-1)?.['type'] === 'leave');
+      expect(client.state.state).toBe('closed');
+      await new Promise((resolve) => setTimeout(resolve, 400));
+      expect(signaling.sockets).toHaveLength(1);
+    });
+  }
+});
+
+describe('inside', () => {
+  test('signals go out and come in, and one that could not be delivered is known', async () => {
+    const signals: [MemberId, string][] = [];
+    const undelivered: MemberId[] = [];
+    client.onSignal((from, data) => signals.push([from, data]));
+    client.onUndelivered((to) => undelivered.push(to));
+    await comeIn();
+    client.send(other, 'offer');
+    await until('the server has it', () => signaling.heard.length === 2);
+    expect(signaling.heard[1]).toEqual({ type: 'signal', to: other, data: 'offer' });
+    signaling.say({ type: 'signal', from: other, data: 'answer' });
+    signaling.say({ type: 'error', error: 'not-there', about: other });
+    await until('both have come', () => undelivered.length === 1);
+    expect(signals).toEqual([[other, 'answer']]);
+    expect(undelivered).toEqual([other]);
+  });
+
+  test('signals that come before there is a listener are kept for it', async () => {
+    await comeIn();
+    signaling.say({ type: 'signal', from: other, data: 'offer' });
+    signaling.say({ type: 'signal', from: other, data: 'candidate' });
+    signaling.say(news);
+    await until('they have come', () => events.at(-1)?.type === news.type);
+    const heard: string[] = [];
+    client.onSignal((_from, data) => heard.push(data));
+    client.onSignal((_from, data) => heard.push(`again ${data}`));
+    expect(heard).toEqual(['offer', 'candidate']);
+  });
+
+  test('an order goes out, and a refusal comes back as a sentence', async () => {
+    await comeIn();
+    client.carry(order);
+    await until('the server has it', () => signaling.heard.length === 2);
+    expect(signaling.heard[1]).toEqual({ type: 'order', order });
+    signaling.say({ type: 'error', error: 'not-allowed' });
+    await until('it knows', () => events.at(-1)?.type === 'failed');
+    expect(events.at(-1)).toMatchObject({ why: signalingErrors['not-allowed'] });
+    expect(client.connected).toBe(true);
+  });
+
+  test('arrivals and departures are passed on', async () => {
+    await comeIn();
+    const guest = { ...member, id: other, name: 'Ben' };
+    signaling.say({ type: 'arrived', member: guest });
+    signaling.say({ type: 'departed', member: other });
+    await until('both have come', () => events.at(-1)?.type === 'departed');
+    expect(events.at(-2)).toEqual({ type: 'arrived', member: guest });
+  });
+
+  test('invalid messages from the server are dropped and counted', async () => {
+    await comeIn();
+    const before = events.length;
+    for (const text of [
+      '',
+      '[',
+      'null',
+      '{"type":"departed"}',
+      '{"type":"locked","locked":true}',
+      `{"type":"signal","from":"${other}","data":"${'x'.repeat(70_000)}"}`,
+      '{"type":"departed","member":"nobody"}',
+      '['.repeat(60_000),
+    ]) {
+      signaling.sayText(text);
+    }
+    signaling.sockets.at(-1)?.send(new Uint8Array([1, 2, 3]));
+    signaling.say(news);
+    await until('the last has come', () => events.length > before);
+    expect(events.slice(before)).toEqual([news]);
+    expect(client.badMessages).toBe(9);
+  });
+
+  test('news that comes before it is inside is ignored', async () => {
+    client.enter({ type: 'create' });
+    await until('it has asked', () => signaling.heard.length === 1);
+    signaling.say({ type: 'departed', member: other });
+    await until('it was counted', () => client.badMessages === 1);
+    expect(events.map(({ type }) => type)).toEqual(['state']);
+  });
+});

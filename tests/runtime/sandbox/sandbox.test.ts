@@ -1,0 +1,211 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { exportNames, importNames } from '#runtime/sandbox/engine.ts';
+import {
+  FileError,
+  type FileRuntime,
+  sourceCharactersMax,
+} from '#protocols/shared/contract/sandbox.ts';
+import { isFullSize } from '../../setup/size.ts';
+import { failureOf, sandbox } from './files.ts';
+
+/** Calls the file's `main` with the text, and lets it `ask` the host. */
+const runtime: FileRuntime = {
+  globals: ['ask'],
+  functions: ['main'],
+  source: `({ load, host, show }) => {
+    let file;
+    return (text) => show([(file ??= load({ ask: host })).main(text)]);
+  }`,
+};
+const compiled = (source: string) => sandbox.compile(source, runtime);
+
+function answerOf(source: string, seed = 1): string {
+  const life = compiled(source).open(seed);
+  const answer = life.call('');
+  life.close();
+  return answer;
+}
+
+test('the short names are those of the installed build', () => {
+  const folder = 'node_modules/@jitl/quickjs-wasmfile-release-sync/dist';
+  const glue = readFileSync(`${folder}/emscripten-module.browser.mjs`, 'utf8').replaceAll('\n', '');
+  const pairs = [...glue.matchAll(/c\._(\w+)=b\.([\w$]+)/g)].map(([, name, short]) => [
+    name,
+    short,
+  ]);
+  expect(Object.fromEntries(pairs)).toMatchObject(exportNames);
+  expect(glue).toContain(
+    `${importNames.callHost}:function(a,d,b,e,f){return c.callbacks.callFunction`,
+  );
+});
+
+describe('a life', () => {
+  test('keeps its state between calls, and shares none with another', () => {
+    const file = compiled(
+      'let n = 0; function main() { Object.prototype.seen ??= n; return [++n, {}.seen]; }',
+    );
+    const first = file.open(1);
+    const second = file.open(1);
+    expect([first.call(''), first.call(''), second.call('')]).toEqual(['[1,0]', '[2,0]', '[1,0]']);
+  });
+
+  test('finds nothing of the life that had its memory', () => {
+    answerOf('function main() { globalThis.left = Array.prototype.left = 1; }');
+    expect(answerOf('function main() { return [typeof left, typeof [].left]; }')).toBe(
+      '["undefined","undefined"]',
+    );
+  });
+
+  test('exchanges any text with the host', () => {
+    const life = compiled('const main = (text) => ask(text + "ß") + "😀"').open(1);
+    expect(life.call('é', (text) => `<${text}>`)).toBe('<éß>😀');
+  });
+
+  test('cannot catch the refusal of the host', () => {
+    const life = compiled('function main() {\n  try { ask(""); } catch {}\n}').open(1);
+    const refuse = () => {
+      throw new FileError('No.', life.line());
+    };
+    expect(() => life.call('', refuse)).toThrow(new FileError('No.', 2));
+    expect(() => life.call('')).toThrow('this life has ended');
+  });
+
+  test('draws random numbers from its seed', () => {
+    const source = 'const main = () => [Math.random(), Math.random()]';
+    expect(answerOf(source, 7)).toBe(answerOf(source, 7));
+    expect(answerOf(source, 7)).not.toBe(answerOf(source, 8));
+    expect(new Set(JSON.parse(answerOf(source)) as number[]).size).toBe(2);
+  });
+
+  if (isFullSize) {
+    test('ends at the same point every time, whether or not its lines are read', () => {
+      const file = compiled(
+        'function main() { for (let i = 0; ; i++) if (i % 1000 === 0) ask(`${i}`); }',
+      );
+      const lastHeard = (isReading: boolean) => {
+        const life = file.open(1);
+        let last = '';
+        const host = (text: string) => void (isReading && life.lines(), (last = text));
+        expect(() => life.call('', host)).toThrow('does not end');
+        return Number(last);
+      };
+      const first = lastHeard(false);
+      expect(first).toBeGreaterThan(1_000_000);
+      expect(lastHeard(true)).toBe(first);
+    });
+
+    test('may work hard in one call, but not in every call', () => {
+      const life = compiled('function main() { for (let i = 0; i < 1e6; i++); return 1; }').open(1);
+      expect(life.call('')).toBe('1');
+      expect(() => Array.from({ length: 100 }, () => life.call(''))).toThrow('too much work');
+    });
+  }
+});
+
+describe('lines', () => {
+  const source = `interface Unused {
+  a: number;
+}
+function main(text: string): void {
+  if (text === 'a')
+    half(1);
+  else {
+    [2].forEach((n) =>
+      half(n));
+  }
+}
+function half(n: number) {
+  return n / 2;
+}`;
+
+  test('are those that ran in the last call, also below types', () => {
+    const life = compiled(source).open(1);
+    life.call('a');
+    expect(life.lines()).toEqual([5, 6, 13]);
+    life.call('b');
+    expect(life.lines()).toEqual([5, 8, 9, 13]);
+  });
+
+  test('that write to a name are known', () => {
+    const file = compiled('s.term++;\ns.log[0].term = 1;\nlog.push(s.term);\ns.log.slice(1);');
+    expect([file.linesWriting('term'), file.linesWriting('log')]).toEqual([[1], [2, 3]]);
+  });
+
+  test.each([
+    [
+      'a label',
+      'let n = 0; outer: for (;;) { for (;;) { if (++n > 2) break outer; continue outer; } } return n',
+      '3',
+    ],
+    [
+      'no semicolons',
+      'const f = () => 1\nlet a = 2\nf()\nif (a) a = f()\nelse a = 5\ndo a++\nwhile (a < 3)\nreturn a',
+      '3',
+    ],
+    ['an else of the inner if', 'if (true) if (false) return 1; else return 2; return 3', '2'],
+    [
+      'optional chains',
+      'const a = null, b = { c() { return this; }, d: 4 }; return [a?.b().c(), b?.c().d, b.c().c?.().d]',
+      '[null,4,4]',
+    ],
+    [
+      'classes',
+      'class A { constructor(public n: number) {} static m = String(1)\n f() { return this.n } } class B extends A { constructor() { super(2) } f() { return super.f() + A.m } } return new B().f()',
+      '21',
+    ],
+    [
+      'generators and loops',
+      'function* g() { yield Math.abs(yield 1) } let s = 0; for (const x of g()) s += x || 0; for (const k in { a: 1 }) s++; return s',
+      '2',
+    ],
+    [
+      'a switch and an enum',
+      'enum E { A, B } switch (E.B) { case E.A: return 0; case E.B: default: return E[1] }',
+      'B',
+    ],
+    [
+      'defaults and templates',
+      'const { a = String(1), b } = { b: (() => ({ c: 2 }))() }; return `${a}${JSON.stringify({ b })}`',
+      '1{"b":{"c":2}}',
+    ],
+  ])('leave the meaning of %s as it is', (_name, body, answer) => {
+    expect(answerOf(`function main() { ${body} }`)).toBe(answer);
+  });
+});
+
+test.each([
+  'export function main() { return 1; }',
+  'export const main = () => 1',
+  'const main = () => 1\nexport { main };\nexport type { A };',
+  `import type { A } from './a';\nexport default function main() { return 1; }`,
+  'const ask = 1;\r\nfunction main() { return ask; } // the end',
+])('natural code runs: %j', (source) => {
+  expect(answerOf(source)).toBe('1');
+});
+
+test.each([
+  ['let a = 1;\nlet b = ;', 'The syntax is wrong: Unexpected token.', 2],
+  ['function f() {}\nfunction f() {}', `'f' has already been declared`, 2],
+  ['1;\n})(); (() => {', 'The syntax is wrong', 2],
+  [`1;\nimport { a } from 'a';`, 'cannot import', 2],
+  [`1;\nimport('a');`, 'cannot import', 2],
+  ['1;\nasync function onTimer() {}', 'cannot use async', 2],
+  ['1;\nawait 1;', 'cannot use async', 2],
+  ['1;\nexport default { a: 1 };', 'without export default', 2],
+  [`1;\n${'['.repeat(65)}${']'.repeat(65)}`, 'nested too deeply', 2],
+  [`1;\n${'1+'.repeat(200)}1`, 'nested too deeply', 2],
+  [`1;\n${' '.repeat(sourceCharactersMax)}`, 'too long', 2],
+  ['1;\nDate.now();', 'A file has no clock.', 2],
+  ['1;\nsetTimeout(() => 1);', 'has setTimer', 2],
+  [
+    'f();\nfunction f() {\n  a++;\n}\nlet a = 0;',
+    'This uses a before the line that declares it',
+    3,
+  ],
+  ['const f = () => [];\nf()[0].term;', `Cannot read property 'term' of undefined.`, 2],
+  ['1;\nthrow new Error("Not yet");', 'The file throws an error: Not yet.', 2],
+  ['1;\nthrow Object.create(null);', 'The file throws an error', 2],
+])('a mistake has a sentence and a line: %#', (source, says, line) => {
+  expect(failureOf(source)).toEqual({ text: expect.stringContaining(says), line });
+});

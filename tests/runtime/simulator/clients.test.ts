@@ -1,0 +1,64 @@
+/** Clients that leave or are refused never block the others, in any protocol that has clients. */
+import { describe, expect, test } from 'vitest';
+import type { Command } from '#protocols/shared/contract/commands.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { quietWorld } from '#protocols/shared/checking/schedule.ts';
+import { harnessOf, withLog, sampled } from '../../protocols/fixtures/harnesses.ts';
+import type { ProtocolName } from '#protocols/registry.ts';
+import { Simulation } from '#runtime/simulator/simulation.ts';
+
+const essay: Command = { op: 'put', key: 'essay', value: 'x'.repeat(limits.valueCharactersMax) };
+const essaysThatFill = limits.resultBytesMax / (2 * limits.valueCharactersMax);
+
+/** A cluster after two seconds, with its clients' answers. */
+class Room {
+  readonly #simulation: Simulation;
+
+  constructor(protocol: ProtocolName, clients: number) {
+    const harness = harnessOf(protocol);
+    this.#simulation = new Simulation({ harness, world: { ...quietWorld, nodes: 4, clients } });
+    this.#simulation.start();
+    this.run(2_000);
+  }
+
+  run(ticks: number): void {
+    const { queue } = this.#simulation;
+    const until = queue.now + ticks;
+    while (queue.next <= until) expect(this.#simulation.runNext()).toBeNull();
+    queue.now = until;
+  }
+
+  ask(client: number, ...commands: readonly Command[]): void {
+    this.#simulation.clients.ask(client, ...commands);
+  }
+
+  vanish(client: number): void {
+    this.#simulation.inject({ type: 'vanish', at: this.#simulation.queue.now, client });
+  }
+
+  /** The answer that a client gets to one write within half a second. */
+  write(client: number, value: string): string {
+    this.ask(client, { op: 'put', key: 'colour', value });
+    this.run(500);
+    const { result } = this.#simulation.clients.history.at(-1) ?? {};
+    return result ? (result.ok ? 'done' : result.error) : 'no answer';
+  }
+}
+
+describe.each(sampled(withLog))('%s', (protocol) => {
+  test('a tab that closes with unacknowledged long texts blocks nobody', () => {
+    const room = new Room(protocol, 2);
+    room.ask(0, ...Array.from({ length: essaysThatFill }, () => essay));
+    room.run(1);
+    room.vanish(0);
+    room.run(2_000);
+    for (let i = 0; i < 10; i++) expect(room.write(1, `teal ${i}`)).toBe('done');
+  });
+
+  test('a client that was refused because of too much in flight can continue', () => {
+    const room = new Room(protocol, 2);
+    room.ask(0, ...Array.from({ length: 2 * essaysThatFill }, () => essay));
+    room.run(4_000);
+    for (let i = 0; i < 3; i++) expect(room.write(0, `teal ${i}`)).toBe('done');
+  });
+});

@@ -1,0 +1,62 @@
+/** A single liar breaks Paxos. */
+import { describe, expect, test } from 'vitest';
+import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
+import {
+  byHand,
+  chosenUnknown,
+  deliver,
+  deliverAll,
+  answer,
+  scriptOf,
+  write,
+} from '#protocols/paxos/testing/schedules.ts';
+import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
+import { playLies, turn } from './runs.ts';
+
+describe('one liar is enough', () => {
+  const harness = harnessOf('paxos');
+  const run = (what: string, liar: number, steps: readonly ScriptStep[], nodes = 3) =>
+    playLies({ harness }, scriptOf(['paxos', nodes, what], [turn(liar, what), ...steps]));
+
+  test('[SB1] a broken promise lets two proposers decide', () => {
+    const steps = byHand(
+      write(1, 'x'),
+      deliver(1, 0),
+      answer(1, 0),
+      write(2, 'y'),
+      deliver(2, 0),
+      answer(2, 0),
+      deliver(2, 0),
+      answer(2, 0),
+      deliver(1, 0),
+      answer(1, 0),
+    );
+    expect(run('SB1', 0, steps).violation?.id).toBe('MPI1');
+  });
+
+  test('[SB2] a hidden vote lets the next proposer overwrite a decision', () => {
+    const steps = byHand(
+      write(1, 'x'),
+      deliver(1, 0),
+      answer(1, 0),
+      deliver(1, 0),
+      answer(1, 0),
+      write(2, 'y'),
+      deliver(2, 0),
+      answer(2, 0),
+      deliver(2, 0),
+      answer(2, 0),
+    );
+    expect(run('SB2', 0, steps).violation?.id).toBe('MPI1');
+  });
+
+  test('[SB3] a command that nobody sent gets a slot', () => {
+    const steps = byHand(write(1, 'x'), deliver(1, 0), answer(1, 0), deliver(1, 0), answer(1, 0));
+    expect(run('SB3', 0, steps)).toMatchObject({ commits: 1, lies: { SB3: expect.any(Number) } });
+  });
+
+  test.each(['SB4', 'SB5', 'SB6'])('[%s] changes what is sent', (what) => {
+    const { lies } = run(what, 2, chosenUnknown.steps.concat({ ...deliverAll, at: 1_000 }), 5);
+    expect(lies[what]).toBeGreaterThan(0);
+  });
+});

@@ -1,0 +1,44 @@
+/** PBFT in random runs: long ones, and seeds that once failed. */
+import { expect, test } from 'vitest';
+import type { Mode } from '#runtime/simulator/run.ts';
+import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
+import { size } from '../../setup/size.ts';
+import { safeRuns, total } from './runs.ts';
+
+const harness = harnessOf('pbft');
+const eventsMax = size({ quick: 2_500, full: 20_000 });
+
+test.each<[number, number, Mode, string[]]>([
+  [1, 4, 'safety', []],
+  [3, 7, 'safety', []],
+  [1, 4, 'safety', ['tentative-execution']],
+  [128, 4, 'liveness', ['tentative-execution']],
+])('[PI1] to [PI10] seed %i, %i nodes, mode %s, switches %j', (seed, nodes, mode, switches) => {
+  const outcomes = safeRuns(harness, [{ seed, nodes, mode, eventsMax, switches }]);
+  expect(total(outcomes, ({ commits }) => commits)).toBeGreaterThan(size({ quick: 5, full: 10 }));
+});
+
+/** Seeds, numbers of nodes and numbers of events. */
+const stalls = [
+  // A replica that changed views alone keeps old proposals, and nothing waits for them.
+  [30_901, 4, 300],
+  // An idle cluster in two views, which only the next request can bring together.
+  [10, 4, 20_000],
+  // [P19]: replicas waited for a view that the others had already left.
+  [128, 4, 20_000],
+  [106, 7, 20_000],
+  [135, 7, 20_000],
+] as const;
+
+test.each(size({ quick: stalls.slice(0, 1), full: [...stalls] }))(
+  '[PI10] seed %i, %i nodes, %i events: once healed, it answers all requests',
+  (seed, nodes, events) => {
+    safeRuns(harness, [{ seed, nodes, mode: 'liveness', eventsMax: events }]);
+  },
+);
+
+test('the planted bugs cover the 18 mistakes of the catalogue', () => {
+  const numbers = harness.bugs.flatMap(({ seenIn }) => /mistake (\d+)/.exec(seenIn)?.[1] ?? []);
+  const all = Array.from({ length: 18 }, (_, i) => String(i + 1));
+  expect(numbers).toEqual(expect.arrayContaining(all));
+});

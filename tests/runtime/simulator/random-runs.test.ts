@@ -1,0 +1,46 @@
+/** Every protocol of the registry under random faults, with as many liars as it tolerates. */
+import { describe, expect, test } from 'vitest';
+import { votersMinOf } from '#protocols/shared/contract/switches.ts';
+import { protocolNames, seatsEnough } from '#protocols/registry.ts';
+import { modes, type Mode, type SeedOptions } from '#runtime/simulator/run.ts';
+import { harnessOf, sampled } from '../../protocols/fixtures/harnesses.ts';
+import { isFullSize, size } from '../../setup/size.ts';
+import { safeRuns, seedsUpTo, total } from './runs.ts';
+
+// The protocol `small` needs milder faults, and has a test of its own.
+describe.each(protocolNames.filter((name: string) => name !== 'small'))('%s', (name) => {
+  const harness = harnessOf(name);
+  const { protocol } = harness;
+
+  /** Clusters of three sizes. Unless they are busy, two runs of three have as many liars as they tolerate. */
+  function plans(mode: Mode, switches: readonly string[], seeds: number): SeedOptions[] {
+    const smallest = Math.max(seatsEnough(name, switches), votersMinOf(protocol, switches));
+    const sizes = [Math.max(smallest, 7), smallest, smallest + 1];
+    const eventsMax = protocol.instances ? 700 : size({ quick: 1_000, full: 3_000 });
+    return seedsUpTo(seeds).map((seed) => {
+      const nodes = Math.min(protocol.votersMax, sizes[seed % 3] ?? smallest);
+      const liars = seed % 3 === 2 || mode === 'busy' ? 0 : harness.liarsTolerated(nodes, switches);
+      return { seed, nodes, mode, eventsMax, liars, switches };
+    });
+  }
+
+  // Without a log there are no clients that could keep a cluster busy.
+  const ownModes = modes.filter((mode) => mode !== 'busy' || !protocol.instances);
+  // At the quick size, the mode that checks both safety and progress stands in for the mode `safety`.
+  const isSampled = sampled(protocolNames).includes(name);
+  test.each(
+    ownModes.filter((mode) => isFullSize || mode === 'liveness' || (isSampled && mode === 'busy')),
+  )('[V1] keeps its invariants and decides in mode %s', (mode) => {
+    const seeds = mode === 'busy' ? size({ quick: 1, full: 3 }) : size({ quick: 3, full: 9 });
+    const outcomes = safeRuns(harness, plans(mode, [], seeds));
+    expect(total(outcomes, ({ commits }) => commits)).toBeGreaterThanOrEqual(seeds);
+  });
+
+  const switches = protocol.switches.map((one) => one.name);
+  test.each(size({ quick: isSampled ? switches.slice(0, 1) : [], full: switches }))(
+    'with the switch %s, a healed core converges',
+    (on) => {
+      safeRuns(harness, plans('liveness', [on], size({ quick: 3, full: 6 })));
+    },
+  );
+});

@@ -1,0 +1,148 @@
+import { crc32 as zlibCrc32 } from 'node:zlib';
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { crc32OfText } from '#runtime/tab/storage/checksum.ts';
+import {
+  bodiesOf,
+  bodyCharactersMax,
+  foldedBodies,
+  parseJournal,
+  sealRecord,
+  type JournalRecord,
+} from '#runtime/tab/storage/journal.ts';
+import type { Write } from '#protocols/shared/contract/replica.ts';
+import { deleteRange, entry, put } from '../host/storage-entries.ts';
+import { nonEmpty } from '../../setup/present.ts';
+
+const cluster = 'c'.repeat(64);
+
+/** A journal of one record per element of `calls`, from number `base` on. */
+function journal(calls: readonly (readonly Write[])[], base = 0): JournalRecord[] {
+  return calls.map((writes, position) =>
+    sealRecord({ cluster, base, number: base + position }, JSON.stringify(writes)),
+  );
+}
+const numbered = (records: readonly unknown[], base = 0): number[] =>
+  records.map((_, position) => base + position);
+
+describe('checksum', () => {
+  test('is the standard CRC-32', () => {
+    expect(crc32OfText('123456789')).toBe(0xcbf43926);
+    expect(crc32OfText('')).toBe(0);
+  });
+
+  test('agrees with zlib for any text', () => {
+    const text = fc.string({ unit: 'grapheme', maxLength: 200 });
+    fc.assert(
+      fc.property(text, (any) => {
+        expect(crc32OfText(any)).toBe(zlibCrc32(Buffer.from(any)));
+      }),
+    );
+  });
+});
+
+describe('a journal', () => {
+  const calls = [
+    [put('term', 1), put('vote', 'ana')],
+    [put(entry(1), 'a'), put(entry(2), 'b'), put(entry(3), 'c')],
+    [deleteRange(entry(2), entry(9)), put('term', 2)],
+  ];
+
+  test('gives its writes in order', () => {
+    const records = journal(calls, 7);
+    const read = parseJournal(cluster, numbered(records, 7), records);
+    expect(read).toMatchObject({ ok: true, base: 7, next: 10 });
+    expect(read.ok && [...read.durable]).toEqual([
+      [entry(1), 'a'],
+      ['term', 2],
+      ['vote', 'ana'],
+    ]);
+  });
+
+  test('without records gives an empty state', () => {
+    expect(parseJournal(cluster, [], [])).toEqual({
+      ok: true,
+      durable: new Map(),
+      base: 0,
+      next: 0,
+    });
+  });
+
+  test('is refused if any character of any record has changed', () => {
+    const records = journal(calls);
+    for (const [number, record] of nonEmpty(records).entries()) {
+      for (let at = 0; at < record.body.length; at++) {
+        const flipped = String.fromCharCode(record.body.charCodeAt(at) ^ 1);
+        const body = record.body.slice(0, at) + flipped + record.body.slice(at + 1);
+        const damaged = records.with(number, { ...record, body });
+        expect(parseJournal(cluster, numbered(records), damaged)).toMatchObject({ ok: false });
+      }
+    }
+  });
+
+  test('is refused if a record in the middle is missing', () => {
+    const records = journal(calls);
+    expect(parseJournal(cluster, [0, 2], records.toSpliced(1, 1))).toMatchObject({
+      ok: false,
+      error: expect.stringContaining('record 1 is missing'),
+    });
+  });
+
+  test('is refused if its first records are missing', () => {
+    expect(parseJournal(cluster, [1, 2], journal(calls).slice(1))).toMatchObject({ ok: false });
+  });
+
+  test('is refused if two records are swapped, or come from another epoch', () => {
+    const [first, second, third] = journal(calls);
+    expect(parseJournal(cluster, [0, 1, 2], [second, first, third])).toMatchObject({ ok: false });
+    expect(parseJournal('d'.repeat(64), [0], [first])).toMatchObject({ ok: false });
+  });
+
+  test('is refused if a record is malformed', () => {
+    for (const strange of [undefined, null, 7, {}, { base: 0, checksum: 0, body: 5 }])
+      expect(parseJournal(cluster, [0], [strange])).toMatchObject({ ok: false });
+  });
+});
+
+describe('bodies', () => {
+  const writes = fc.array(
+    fc
+      .tuple(fc.nat(50), fc.integer({ min: 0, max: 20_000 }))
+      .map(([index, length]) => put(entry(index), 'x'.repeat(length))),
+    { maxLength: 30 },
+  );
+
+  test('have the same writes in the same order, and none is too long', () => {
+    fc.assert(
+      fc.property(writes, (any) => {
+        const bodies = bodiesOf(any);
+        expect(bodies.flatMap((body) => JSON.parse(body) as Write[])).toEqual(any);
+        expect(bodies.filter((body) => body.length > bodyCharactersMax)).toEqual([]);
+      }),
+      { numRuns: 30 },
+    );
+  });
+
+  test('a write longer than a body has its own record', () => {
+    const long = put('b', 'x'.repeat(bodyCharactersMax));
+    expect(bodiesOf([put('a', 1), long, put('c', 3)])).toHaveLength(3);
+    expect(bodiesOf([long])).toHaveLength(1);
+  });
+
+  test('a compacted journal gives the same state', () => {
+    const long = Array.from({ length: 3_000 }, (_, i) => [
+      put(entry(i), 'x'.repeat(100)),
+      put('term', i),
+      ...(i % 1_000 === 999 ? [deleteRange(entry(0), entry(i - 500))] : []),
+    ]);
+    const read = parseJournal(cluster, numbered(long), journal(long));
+    if (!read.ok) throw new Error(read.error);
+    const bodies = foldedBodies(read.durable);
+    const folded = bodies.map((body, at) =>
+      sealRecord({ cluster, base: read.next, number: read.next + at }, body),
+    );
+    const again = parseJournal(cluster, numbered(folded, read.next), folded);
+    expect(again.ok && [...again.durable]).toEqual([...read.durable]);
+    expect(bodies.length).toBeLessThan(5);
+  });
+});

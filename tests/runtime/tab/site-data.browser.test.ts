@@ -1,0 +1,40 @@
+/** Notes in a browser with full storage: Chromium keeps 5 million characters per origin. */
+import { afterEach, expect, test } from 'vitest';
+import { browserNotes, tabNotes } from '#runtime/tab/storage/site-data.ts';
+
+const storages = {
+  browser: [browserNotes, localStorage],
+  tab: [tabNotes, sessionStorage],
+} as const;
+
+afterEach(() => {
+  for (const [, storage] of Object.values(storages)) storage.clear();
+});
+
+function fill(storage: Storage): void {
+  for (let size = 4_000_000; size >= 1; size = Math.floor(size / 2)) {
+    try {
+      for (let i = 0; ; i++) storage.setItem(`filling ${size} ${i}`, 'x'.repeat(size));
+    } catch {
+      // Full for values of this size.
+    }
+  }
+}
+
+test.each(Object.keys(storages) as (keyof typeof storages)[])(
+  'notes that a full %s refuses last as long as the page',
+  (name) => {
+    const [notes, storage] = storages[name];
+    notes.set('before', 'kept');
+    fill(storage);
+    notes.set('seat', 'Ana');
+    expect(storage.getItem('seat')).toBeNull();
+    expect([notes.get('seat'), notes.get('before')]).toEqual(['Ana', 'kept']);
+    expect(notes.keys()).toContain('seat');
+    storage.clear();
+    notes.set('seat', 'Ben');
+    expect([storage.getItem('seat'), notes.get('seat')]).toEqual(['Ben', 'Ben']);
+    notes.drop('seat');
+    expect([storage.getItem('seat'), notes.get('seat')]).toEqual([null, null]);
+  },
+);

@@ -1,0 +1,167 @@
+/** Screens get all steps of a quiet replica, and a sample of the routine steps of a busy one. */
+import * as v from 'valibot';
+import { describe, expect, test } from 'vitest';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { Service } from '#protocols/shared/contract/service.ts';
+import { profiles } from '#protocols/shared/contract/timing.ts';
+import { raft } from '#protocols/raft/protocol.ts';
+import type { RaftNote } from '#protocols/raft/events.ts';
+import type { RaftMessage } from '#protocols/raft/messages.ts';
+import { unpackMessages } from '#runtime/host/packing.ts';
+import { traceBatchSchema } from '#runtime/host/trace-wire.ts';
+import type { TracedEffect, TraceEvent } from '#runtime/host/trace.ts';
+import { TracePublisher, routineMax } from '#runtime/tab/replica/trace-publisher.ts';
+
+const self = 'a'.repeat(32) as ReplicaId;
+const other = 'b'.repeat(32) as ReplicaId;
+const core = raft.create({ self, voters: [self], timing: profiles.fast, service: new Service() });
+const summary = raft.summarize(core.state);
+const heard = new Map([[other, [1, 7] as const]]);
+const moment = { at: 2_000, lamport: 4_096, heard };
+
+type Effects = readonly TracedEffect<RaftMessage, RaftNote>[];
+const step = (number: number, effects: Effects = []): TraceEvent<RaftMessage, RaftNote> => ({
+  replica: self,
+  incarnation: 1,
+  number,
+  at: 1_000 + number,
+  lamport: number,
+  clock: [number],
+  cause: { type: 'timeout', timer: 'election', silentTicks: 300 },
+  effects,
+});
+const noted = (number: number): TraceEvent<RaftMessage, RaftNote> =>
+  step(number, [{ type: 'note', note: { note: 'electionStarted', term: number } }]);
+const applying = (number: number, characters: number): TraceEvent<RaftMessage, RaftNote> =>
+  step(number, [
+    {
+      type: 'apply',
+      index: number,
+      command: { op: 'put', key: 'x', value: 'v'.repeat(characters) },
+      result: { ok: true, value: null },
+    },
+  ]);
+
+function publisher(protocol: typeof raft = raft, replicas = 5) {
+  const voters = Array<ReplicaId>(replicas).fill(self);
+  const made = new TracePublisher(protocol, { cluster: '0'.repeat(16), voters }, 1);
+  const numbers = (): number[] => {
+    const bytes = made.nextBatch(summary, moment);
+    expect(bytes.byteLength).toBeLessThan(16_384);
+    const unpacked = unpackMessages(bytes, 16_384);
+    const { events } = JSON.parse(unpacked.ok ? new TextDecoder().decode(unpacked.plain) : '') as {
+      events: TraceEvent<never, never>[];
+    };
+    return events.map(({ number }) => number);
+  };
+  return { made, numbers };
+}
+
+const range = (from: number, to: number): number[] =>
+  Array.from({ length: to - from + 1 }, (_, i) => from + i);
+
+describe('the trace of a replica', () => {
+  test('holds the store back for a write that screens have not seen, but not for a heartbeat', () => {
+    const { made, numbers } = publisher();
+    made.add(applying(1, 1));
+    expect(made.isLevel).toBe(false);
+    numbers();
+    made.add(step(2));
+    expect(made.isLevel).toBe(true);
+  });
+
+  test('has every step if there are few', () => {
+    const { made, numbers } = publisher();
+    for (const number of range(1, routineMax)) made.add(applying(number, 1));
+    expect(made.dueAfterMs).toBe(0);
+    expect(numbers()).toEqual(range(1, routineMax));
+    expect(made.dueAfterMs).toBe(1_000);
+    made.add(applying(99, 1));
+    expect(made.dueAfterMs).toBeLessThan(250);
+  });
+
+  test('waits for the regular report if there are only heartbeats', () => {
+    const { made, numbers } = publisher();
+    numbers();
+    made.add(step(1));
+    expect(made.dueAfterMs).toBe(1_000);
+  });
+
+  test('has only the newest routine steps if there are many', () => {
+    const { made, numbers } = publisher();
+    for (const number of range(1, 500)) made.add(step(number));
+    expect(numbers()).toEqual(range(501 - routineMax, 500));
+  });
+
+  test('gives screens time to read a large batch, but never delays notes', () => {
+    const { made, numbers } = publisher();
+    for (const number of range(1, routineMax)) made.add(applying(number, 600));
+    expect(numbers()).toHaveLength(routineMax);
+    made.add(step(100));
+    expect(made.dueAfterMs).toBeGreaterThan(250);
+    made.add(noted(101));
+    expect(made.dueAfterMs).toBe(0);
+  });
+
+  test('comes only with the regular report in large rooms, and with a limited rate of notes', () => {
+    const { made } = publisher(raft, 31);
+    made.add(step(1));
+    expect(made.dueAfterMs).toBe(2_000);
+    made.add(noted(2));
+    expect(made.dueAfterMs).toBe(31_000 / 16);
+    const { made: fewer } = publisher(raft, 16);
+    fewer.add(noted(1));
+    expect(fewer.dueAfterMs).toBe(1_000);
+  });
+
+  test('omits no step with a note, and keeps the order', () => {
+    const { made, numbers } = publisher();
+    for (const number of range(1, 300)) made.add(number % 100 === 0 ? noted(number) : step(number));
+    const shown = numbers();
+    expect(shown).toEqual([...shown].sort((a, b) => a - b));
+    expect(shown).toEqual(expect.arrayContaining([100, 200, 300]));
+    expect(shown).toHaveLength(routineMax + 3);
+  });
+
+  test('shows a sample of what its protocol notes with every decision', () => {
+    const isRoutine = ({ note }: RaftNote): boolean => note === 'electionStarted';
+    const { made, numbers } = publisher({ ...raft, events: { ...raft.events, isRoutine } });
+    for (const number of range(1, 500)) made.add(noted(number));
+    expect(numbers()).toEqual(range(501 - routineMax, 500));
+  });
+
+  test('[G6] shows malformed messages, but does not count them', () => {
+    const { made } = publisher();
+    const all = [NaN, 2 ** 53, -1, 'x', { a: 1 }].map((bad) => {
+      return { type: 'AppendEntriesResponse', term: bad, success: bad } as unknown as RaftMessage;
+    });
+    const broken = { type: 'NEWS', statement: NaN } as unknown as RaftMessage;
+    made.add(
+      step(
+        1,
+        [...all, broken].map((message) => ({ type: 'send', to: [other], message })),
+      ),
+    );
+    const bytes = made.nextBatch(summary, moment);
+    const unpacked = unpackMessages(bytes, 16_384);
+    const text = unpacked.ok ? new TextDecoder().decode(unpacked.plain) : '';
+    const schema = traceBatchSchema(raft);
+    expect(v.is(schema, JSON.parse(text))).toBe(true);
+    expect(text).toContain('malformed');
+  });
+
+  test('fits one frame however large its steps are, the newest first', () => {
+    const { made, numbers } = publisher();
+    for (const number of range(1, routineMax)) made.add(applying(number, 4_000));
+    expect(numbers()).toEqual([14, 15, 16]);
+  });
+
+  test('skips a step that is too large for a frame', () => {
+    const { made, numbers } = publisher();
+    const huge = Array.from({ length: 8 }, (_, i) => applying(i, 3_000).effects[0]);
+    made.add(step(1, [...noted(1).effects, ...(huge as Effects)]));
+    made.add(noted(2));
+    expect(numbers()).toEqual([]);
+    expect(numbers()).toEqual([2]);
+  });
+});

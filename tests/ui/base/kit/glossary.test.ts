@@ -1,0 +1,50 @@
+import { expect, test } from 'vitest';
+import { lessonNamed } from '#features/workshop/lessons/content/index.ts';
+import {
+  glossary,
+  piecesOf,
+  programWords,
+  type GlossarySubject,
+} from '#ui/base/kit/glossary/glossary.ts';
+import { nonEmpty } from '../../../setup/present.ts';
+
+const marked = (text: string): string =>
+  piecesOf(text)
+    .map(({ text, word }) => (word ? `<${text}:${word.name}>` : text))
+    .join('');
+
+test('the first use of a word is found in any of its forms, and the text stays whole', () => {
+  expect(marked('Terms end. Term 2 has two entries: a no-op’s entry.')).toBe(
+    '<Terms:term> end. Term 2 has two <entries:entry>: a <no-op:no-op>’s entry.',
+  );
+});
+
+test('parts of other words and quotations are left alone', () => {
+  const text = 'Logé’s clock terminates the pre-commit of “put seat = 4”';
+  expect(marked(text)).toBe(text);
+});
+
+test.each([
+  ['protocols', glossary],
+  ['programs', programWords],
+] as const)(
+  'each word about %s has one sentence, which uses it, and a lesson',
+  (subject, words) => {
+    for (const word of nonEmpty(words)) {
+      expect(lessonNamed(word.lesson ?? ''), word.name).toBeDefined();
+      expect(word.text).toMatch(/^[A-Z][^.]+\.$/);
+      expect(piecesOf(word.text, subject).map((piece) => piece.word)).toContain(word);
+    }
+  },
+);
+
+test('a lock and a lease mean something else where programs are the subject', () => {
+  const lessonsOf = (subject: GlossarySubject) =>
+    piecesOf('a lock, a lease, a session', subject).flatMap(({ word }) => word?.lesson ?? []);
+  expect(lessonsOf('protocols')).toEqual(['is-it-final', 'the-slow-clock']);
+  expect(lessonsOf('programs')).toEqual([
+    'who-has-the-printer',
+    'who-has-the-printer',
+    'who-is-here',
+  ]);
+});

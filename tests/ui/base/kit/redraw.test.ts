@@ -1,0 +1,43 @@
+/** A screen on which nothing happens is seldom drawn, and misses nothing. */
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { Redraw } from '#ui/base/kit/redraw.ts';
+import { browserThread } from '#runtime/platform/browser-thread.ts';
+
+let redraw: Redraw;
+let drawings = 0;
+let changesWithTime = false;
+
+/** The drawings of the next 16 seconds. */
+function drawn(): number {
+  drawings = 0;
+  vi.advanceTimersByTime(16_000);
+  return drawings;
+}
+
+beforeEach(() => {
+  vi.useFakeTimers();
+  changesWithTime = false;
+  redraw = new Redraw(
+    { clock: browserThread.clock, isHidden: () => false, onTabEvent: () => () => undefined },
+    () => drawings++,
+    () => changesWithTime,
+    2_000,
+  );
+  vi.advanceTimersByTime(41_000);
+});
+
+afterEach(() => {
+  redraw.close();
+  vi.useRealTimers();
+});
+
+test('without news it rests, and news ends the rest', () => {
+  expect(drawn()).toBe(2);
+  redraw.soon();
+  expect(drawn()).toBe(1 + 8);
+});
+
+test('it does not rest while the picture changes with time, as when a seat falls silent', () => {
+  changesWithTime = true;
+  expect(drawn()).toBe(8);
+});

@@ -1,0 +1,106 @@
+/** One component is drawn twice: under a translator, and out of its reach. Both must say the same. */
+import fc from 'fast-check';
+import { flushSync, mount, unmount } from 'svelte';
+import { fromStore, writable } from 'svelte/store';
+import { describe, expect, test } from 'vitest';
+import { addVerbatimName } from '#ui/base/translation/verbatim.ts';
+import { engines, readBack, startTranslator, type Engine } from '../../../setup/translator.ts';
+import Sample from './Sample.svelte';
+import type { SampleState } from './sample.ts';
+
+const names = ['Rose', 'Good Will'];
+for (const name of names) addVerbatimName(name);
+
+const first: SampleState = { name: 'Rose', seconds: 30, words: ['one'], isOn: true, kind: 'fast' };
+const changes = fc.record(
+  {
+    name: fc.constantFrom(...names),
+    seconds: fc.nat(12),
+    words: fc.shuffledSubarray(['one', 'two', 'quorum', 'four']),
+    isOn: fc.boolean(),
+    kind: fc.constantFrom('fast', 'slow', ''),
+  },
+  { requiredKeys: [] },
+);
+
+/** Sentences are drawn in a microtask, which another may ask for. */
+const drawn = (): Promise<void> => Promise.resolve().then(() => Promise.resolve());
+
+function drawTwice(engine: Engine) {
+  const shown = fromStore(writable(first));
+  const foreign = document.createElement('div');
+  const plain = document.createElement('div');
+  plain.translate = false;
+  document.body.append(foreign, plain);
+  const samples = [foreign, plain].map((target) => mount(Sample, { target, props: { shown } }));
+  flushSync();
+  const translator = startTranslator(engine, foreign);
+  async function change(news: Partial<SampleState>): Promise<void> {
+    shown.current = { ...shown.current, ...news };
+    flushSync();
+    await drawn();
+  }
+  async function close(): Promise<void> {
+    translator.stop();
+    for (const sample of samples) await unmount(sample);
+    foreign.remove();
+    plain.remove();
+  }
+  return { foreign, plain, translator, change, close };
+}
+
+describe.each(engines)('under the translator of %s', (engine) => {
+  test('no text is stale, lost or doubled, and only names stay English', async () => {
+    const steps = fc.array(fc.tuple(changes, fc.boolean()), {
+      minLength: 1,
+      maxLength: 16,
+      size: 'max',
+    });
+    const property = fc.asyncProperty(steps, async (all) => {
+      const { foreign, plain, translator, change, close } = drawTwice(engine);
+      try {
+        for (const [news, isAnswered] of all) {
+          await change(news);
+          if (isAnswered) translator.translate();
+          expect(readBack(foreign)).toBe(plain.textContent);
+        }
+        translator.translate();
+        const left = (root: Element, pattern: RegExp) => root.textContent.match(pattern)?.sort();
+        expect(left(foreign, /Rose|Good Will|[a-rt-z]/gi)).toEqual(left(plain, /Rose|Good Will/g));
+      } finally {
+        await close();
+      }
+    });
+    await fc.assert(property, { numRuns: 12 });
+  });
+
+  test('a sentence that counts seconds is not translated again for each', async () => {
+    const { foreign, translator, change, close } = drawTwice(engine);
+    await change({ seconds: 29 });
+    translator.translate();
+    const before = translator.given.length;
+    for (const seconds of [28, 9, 1]) {
+      await change({ seconds });
+      translator.translate();
+    }
+    expect(readBack(foreign)).toContain('In 1 s, Rose does it.');
+    expect(translator.given.slice(before)).toEqual([]);
+    await close();
+  });
+});
+
+test('Chrome does not get the same words again and again', async () => {
+  const { foreign, plain, translator, change, close } = drawTwice('Chrome');
+  async function alternate(): Promise<void> {
+    for (const isOn of [false, true]) {
+      await change({ isOn });
+      translator.translate();
+      expect(readBack(foreign)).toBe(plain.textContent);
+    }
+  }
+  await alternate();
+  const before = translator.given.length;
+  await alternate();
+  expect(translator.given.slice(before)).toEqual([]);
+  await close();
+});

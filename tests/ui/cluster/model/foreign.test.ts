@@ -1,0 +1,337 @@
+/** Names, keys and values on their way to a screen: tagged when they come, and filtered when they are shown. */
+import * as v from 'valibot';
+import { beforeEach, describe, expect, test } from 'vitest';
+import { type Command, commandOps, fieldsOf } from '#protocols/shared/contract/commands.ts';
+import { storeReportPartsMax, storeReportSchema } from '#runtime/room/messages.ts';
+import { storeReport } from '#runtime/room/reports.ts';
+import { StorePublisher } from '#runtime/tab/replica/store-publisher.ts';
+import { Service } from '#protocols/shared/contract/service.ts';
+import { summarizeBatch } from '#protocols/shared/contract/summary.ts';
+import { batchText } from '#ui/cluster/model/batch-text.ts';
+import { shortCommand } from '#protocols/shared/contract/command-text.ts';
+import { type MemberId, clientId } from '#protocols/shared/contract/ids.ts';
+import { shorten } from '#protocols/shared/contract/words.ts';
+import { hide, rename, showAgain } from '#runtime/room/moderation/orders.ts';
+import { dividedValuesMax } from '#runtime/room/moderation/value-parts.ts';
+import { claimsMax, textCharactersMax } from '#runtime/room/moderation/writers.ts';
+import { filterOf, type Untagged } from '#ui/cluster/model/foreign/filter.ts';
+import { Tagging } from '#ui/cluster/model/foreign/tagging.ts';
+import { nameTag, textTag } from '#ui/cluster/model/foreign/tags.ts';
+import { missingFingerprints, writtenOf } from '#ui/cluster/model/foreign/written.ts';
+import { put, r } from '../../../protocols/fixtures/ids.ts';
+import { ModeratedRoom } from '../../../runtime/room/moderated-room.ts';
+import { isFullSize } from '../../../setup/size.ts';
+
+const ana = r(0);
+const ben = r(1);
+const eve = r(2);
+let room: ModeratedRoom;
+let tagging: Tagging;
+let filter: () => Untagged;
+
+beforeEach(() => {
+  room = new ModeratedRoom({ [ana]: 'Ana', [ben]: 'Ben', [eve]: 'RUDE NAME' });
+  tagging = new Tagging(room.moderation);
+  filter = filterOf(room.moderation);
+});
+
+/** The text of an entry in the log of `witness`. */
+const logged = (writer: MemberId, command: Command, witness = ana): string =>
+  batchText(tagging.data({ batch: summarizeBatch([{ command }]), writer }, witness).batch);
+
+/** The same in a note, which has it as text. */
+const noted = (writer: MemberId, command: Command): string =>
+  tagging.data({ text: shorten(shortCommand(command)), writer }, ana).text;
+
+/** The store of Ana's replica. */
+function stored(entries: [string, string][], writers: (MemberId | null)[]) {
+  const news = tagging.news({ type: 'store', from: ana, entries, writers, total: 0 }, ana);
+  return news.type === 'store' ? news.entries : [];
+}
+
+/** The row of the sheet that starts like this. */
+function rowOf(start: string) {
+  const rows = filter()(writtenOf(room.moderation, ana));
+  const row = rows.find(({ text }) => text.startsWith(start));
+  if (!row) throw new Error(`no row for ${start}`);
+  return row;
+}
+
+describe('a removal', () => {
+  test('[T6] hides the name, the keys and the values in what the screen has kept', () => {
+    const line = `${nameTag(eve)} wrote ${logged(eve, put('RUDE KEY', 'RUDE VALUE'))}`;
+    const past = { moments: [{ line, honest: logged(ben, put('lunch', 'soup')) }] };
+    expect(filter()(past).moments[0]?.line).toBe('RUDE NAME wrote put RUDE KEY = RUDE VALUE');
+    room.remove(eve);
+    expect(filter()(past).moments).toEqual([
+      { line: 'Removed guest wrote put (hidden) = (hidden)', honest: 'put lunch = soup' },
+    ]);
+  });
+
+  test.each<Command>([
+    put('RUDE=RUDE', 'RUDE=RUDE'),
+    put('k', 'x, put RUDE and 2 more'),
+    put('k', `${textTag('x')}RUDE\ufdd1RUDE\nRUDE`),
+    put('RUDE'.repeat(30), 'RUDE'),
+    { op: 'cas', key: 'RUDE: RUDE', expected: 'RUDE → RUDE', value: 'RUDE' },
+    { op: 'get', key: 'RUDE' },
+    { op: 'stop', successor: 'RUDE' },
+  ])('[T6] leaves nothing of %j', (command) => {
+    const whole = tagging.data({ command, writer: eve }, ana);
+    const kept = [logged(eve, command), whole, noted(eve, command)];
+    expect(filter()(kept[1])).toEqual({ command, writer: eve });
+    room.remove(eve);
+    expect(JSON.stringify(filter()(kept))).not.toContain('RUDE');
+  });
+
+  test.each(commandOps)('[T6] hides each key and value of a %s in a note, and no more', (op) => {
+    const fields = fieldsOf(op).map(({ name, fromText }, i) => [name, fromText(`1${i}`)]);
+    const command = { op, ...Object.fromEntries(fields) } as Command;
+    const kept = noted(eve, command);
+    expect(filter()(kept)).toBe(shortCommand(command));
+    room.remove(eve);
+    expect(filter()(kept)).toBe(shortCommand(command).replace(/1\d/g, '(hidden)'));
+  });
+
+  test('[T6] does not hide what an honest person wrote too, before or after the guest', () => {
+    const lines = [eve, ben, eve].map((writer) => logged(writer, put('lunch', 'soup')));
+    room.remove(eve);
+    expect(filter()(lines[1])).toBe('put lunch = soup');
+  });
+
+  test('[T6] hides what the seat said in the name of others, and its own words', () => {
+    const summary = { name: 'RUDE', assumptionBroken: 'RUDE', digest: 'RUDE' };
+    const kept = [logged(ben, put('RUDE', 'RUDE TOO'), eve), tagging.data(summary, eve)];
+    expect(rowOf('RUDE TOO').by).toBe('by Ben (says RUDE NAME)');
+    room.remove(eve);
+    expect(JSON.stringify(filter()(kept))).not.toContain('RUDE');
+  });
+
+  test('[T6] hides entries of an earlier epoch unless their writer is known', () => {
+    logged(ben, put('lunch', 'soup'));
+    room.remove(eve);
+    const entries: [string, string][] = [
+      ['lunch', 'soup'],
+      ['RUDE', 'RUDE'],
+    ];
+    expect(filter()(stored(entries, [null, null])).flat()).toEqual([
+      'lunch',
+      'soup',
+      '(hidden)',
+      '(hidden)',
+    ]);
+    expect(entries.map((entry) => room.moderation.writerOf(entry))).toEqual([ben, null]);
+  });
+
+  // It must exceed the limit of claims, which takes a second.
+  if (isFullSize) {
+    test('[T6] of a seat that floods with false entries hides nothing that others said', () => {
+      const honest = logged(ben, put('lunch', 'soup'));
+      for (let i = 0; i < claimsMax; i++) logged(r(i), put('lunch', `soup ${i}`), eve);
+      room.remove(eve);
+      expect(filter()(honest)).toBe('put lunch = soup');
+    });
+  }
+
+  if (isFullSize) {
+    test('[T6] holds after more writes than a tab remembers', () => {
+      const first = logged(eve, put('k', 'RUDE'));
+      for (let i = 0; i < claimsMax; i++) logged(eve, put('k', `RUDE ${i}`));
+      room.remove(eve);
+      expect(filter()(first)).toBe('put (hidden) = (hidden)');
+      expect(room.moderation.writers.newest().length).toBeLessThanOrEqual(claimsMax);
+    });
+  }
+});
+
+describe('a hidden value', () => {
+  test('[T6] garbles no other text, however short it is, and can be shown again', () => {
+    const kept = [
+      `${nameTag(ana)} has a ${logged(eve, put('k', 'a'))}`,
+      logged(ben, put('banana', 'a b')),
+    ];
+    const { fingerprints } = writtenOf(room.moderation, ana).at(-2) ?? { fingerprints: [] };
+    room.order(hide(fingerprints));
+    expect(filter()(kept)).toEqual(['Ana has a put k = (hidden)', 'put banana = a b']);
+    room.order(showAgain(fingerprints));
+    expect(filter()(kept[0])).toBe('Ana has a put k = a');
+  });
+
+  test('[T6] is hidden where a log shortens it too, and is not in the charter', () => {
+    const value = 'RUDE '.repeat(100);
+    const kept = [logged(eve, put('k', value)), stored([['k', value]], [eve])];
+    room.order(hide(rowOf('RUDE').fingerprints));
+    expect(JSON.stringify([filter()(kept), room.charter])).not.toContain('RUDE');
+  });
+});
+
+describe('a value to which several people appended', () => {
+  /** Ana's replica executes these commands. Returns what her screen keeps of the value of `chat`. */
+  function chatAfter(...sent: (readonly [MemberId, Command])[]): string {
+    const service = new Service();
+    const publisher = new StorePublisher(service);
+    const effects = sent.map(([writer, command], i) => {
+      const request = { client: clientId(writer, '00000001'), seq: i + 1, ackedBelow: 1, command };
+      const { result } = service.execute(request, i + 1);
+      return { type: 'apply', index: i + 1, command, result, writer } as const;
+    });
+    publisher.add({ effects } as never);
+    const report = publisher.nextReport(0);
+    const news = report && tagging.news({ ...report, from: ana }, ana);
+    return news?.type === 'store' ? (news.entries[0]?.[1] ?? '') : '';
+  }
+  const append = (value: string): Command => ({ op: 'append', key: 'chat', value });
+  const chat = () =>
+    chatAfter([ben, put('chat', 'hi ')], [eve, append('RUDE')], [ben, append('!')]);
+
+  test('[T6] loses the part of a removed guest, although somebody else wrote last', () => {
+    const kept = chat();
+    expect(filter()(kept)).toBe('hi RUDE!');
+    room.remove(eve);
+    expect(filter()(kept)).toBe('hi (hidden)!');
+  });
+
+  test('[T6] keeps one part hidden in an answer, and in the next epoch', () => {
+    chat();
+    room.order(hide(rowOf('RUDE').fingerprints));
+    const answer = tagging.data({ ok: true, value: 'hi RUDE!' }, ana).value;
+    const carried = stored([['chat', 'hi RUDE!']], [null])[0]?.[1];
+    expect(filter()([answer, carried])).toEqual(['hi (hidden)!', 'hi (hidden)!']);
+  });
+
+  const answerOf = (value: string): string => tagging.data({ ok: true, value }, ana).value;
+  const spelled = (word: string) =>
+    chatAfter(...word.split('').map((one) => [eve, append(one)] as const));
+
+  /** A tab that has the facilitator's orders, and knows nothing of the store. */
+  function reload(): void {
+    const { hidden } = room.moderation.rules;
+    room = new ModeratedRoom({ [ana]: 'Ana' });
+    room.order(hide(hidden));
+    tagging = new Tagging(room.moderation);
+    filter = filterOf(room.moderation);
+  }
+
+  test('[T6] keeps one part hidden after an empty report, and in an answer that is longer than any report', () => {
+    chat();
+    room.order(hide(rowOf('RUDE').fingerprints));
+    stored([], []);
+    expect(filter()(answerOf('hi RUDE! more'))).toBe('hi (hidden)! more');
+  });
+
+  test('[T6] is hidden whole on a tab that does not know its parts', () => {
+    chat();
+    room.order(hide(rowOf('RUDE').fingerprints));
+    reload();
+    const kept = [
+      answerOf('hi RUDE!'),
+      stored([['chat', 'hi RUDE!']], [null])[0]?.[1],
+      answerOf('hi'),
+    ];
+    expect(filter()(kept)).toEqual(['(hidden)', '(hidden)', 'hi']);
+  });
+
+  test('[T6] hides a part behind the start that a watcher knows', () => {
+    const start = [
+      [ben, append('x')],
+      [ben, append('y'.repeat(textCharactersMax - 1))],
+    ] as const;
+    chatAfter(...start, [eve, append('RUDE')], [ben, append('!')]);
+    room.order(hide(rowOf('RUDE').fingerprints));
+    reload();
+    chatAfter(...start);
+    const known = `x${'y'.repeat(textCharactersMax - 1)}`;
+    expect(filter()(answerOf(`${known}RUDE!`))).toBe(`${known}(hidden)`);
+  });
+
+  test('[T6] is listed again for a new epoch, if it has grown since its part was hidden', () => {
+    chatAfter([eve, append('RUDE')]);
+    room.order(hide(rowOf('RUDE').fingerprints));
+    chatAfter([eve, append('RUDE')], [ben, append(' hello')]);
+    room.order(hide(missingFingerprints(room.moderation)));
+    expect(missingFingerprints(room.moderation)).toEqual([]);
+    reload();
+    expect(filter()(stored([['chat', 'RUDE hello']], [null]))).toEqual([['chat', '(hidden)']]);
+  });
+
+  test('[T6] loses what a removed guest spelled with parts that others wrote too', () => {
+    for (const letter of 'RUDE') logged(ben, put('k', letter));
+    const kept = [spelled('RUDE'), answerOf('RUDE'), stored([['chat', 'RUDE']], [null])[0]?.[1]];
+    room.remove(eve);
+    expect(filter()(kept)).toEqual(kept.map(() => '(hidden)'.repeat(4)));
+  });
+
+  test('[T6] can be hidden as a whole, and stays so when it grows', () => {
+    const kept = spelled('RUDE');
+    room.order(hide(rowOf('RUDE').fingerprints));
+    expect(filter()([kept, spelled('RUDE!')])).toEqual(['(hidden)', '(hidden)!']);
+  });
+
+  test('[T6] cannot build a tower of marks from its parts', () => {
+    expect(filter()(spelled(`e${'\u0301'.repeat(50)}`))).toBe('e\u0301');
+  });
+
+  test('[T6] is forgotten after too many others', () => {
+    const { valueParts } = room.moderation;
+    for (let i = 0; i <= dividedValuesMax; i++) valueParts.divide(`${i}`, `a${i}`, [[1, eve]]);
+    expect(valueParts.newest()).toHaveLength(dividedValuesMax);
+    expect(valueParts.of('a0')).toHaveLength(1);
+  });
+
+  test('[T6] shares the limit of parts with the other values of a report', () => {
+    const parts = Array.from({ length: storeReportPartsMax }, () => [1, null]);
+    expect(v.is(storeReportSchema.entries.parts, [parts])).toBe(true);
+    expect(v.is(storeReportSchema.entries.parts, [parts, parts])).toBe(false);
+  });
+
+  test('[T6] reaches a watcher with as many parts as a report may have', () => {
+    const parts = Array.from({ length: 200 }, (_, i) => [2, i === 1 ? eve : ben] as const);
+    const value = `hiXX${'ok'.repeat(198)}`;
+    const entries = ['a', 'b', 'c'].map((key) => [key, value] as const);
+    const store = { entries, writers: [ben, ben, ben], parts: [parts, parts, parts], total: 3 };
+    const run = { setting: { cluster: 'any' } } as never;
+    const report = storeReport(run, { ...store, type: 'store', clients: [] }, room.moderation);
+    expect(v.is(storeReportSchema.entries.parts, report.parts)).toBe(true);
+    const news = tagging.news({ ...report, from: ana }, ana);
+    room.remove(eve);
+    const shown = `hi(hidden)${'ok'.repeat(126)}`;
+    expect(filter()(news)).toMatchObject({
+      entries: [
+        ['a', shown],
+        ['b', shown],
+        ['c', '(hidden)'],
+      ],
+    });
+  });
+
+  test('[T6] shows nothing behind an honest start if its parts are unknown', () => {
+    const start = 'x'.repeat(textCharactersMax);
+    stored([['chat', start]], [ben]);
+    const kept = stored([['chat', `${start}RUDE`]], [null])[0]?.[1];
+    room.remove(eve);
+    expect(filter()(kept)).toBe(`${start}…`);
+  });
+});
+
+test('[T6] foreign text cannot reorder a sentence, nor cover the lines around it', () => {
+  room.order(rename(eve, 'علی'));
+  const tower = `e${'\u0301'.repeat(50)}`;
+  expect(filter()([nameTag(eve), `${nameTag(eve)}: 3 ${textTag(`\u202e${tower}`)}`])).toEqual([
+    'علی',
+    '\u2068علی\u2069: 3 e\u0301',
+  ]);
+});
+
+test('[T6] a value that passed the filter alone cannot reorder or end a sentence later', () => {
+  const entry = { batch: summarizeBatch([{ command: put('k', '”علی') }]), writer: eve };
+  expect(batchText(filter()(tagging.data(entry, ana)).batch)).toBe('put k = \u2068"علی\u2069');
+});
+
+test('the past is filtered again only if one of its names has changed', () => {
+  const picture = { name: nameTag(ben) };
+  const shown = filter()(picture);
+  room.arrive(r(3), 'Dan');
+  expect(filter()(picture)).toBe(shown);
+  room.order(rename(ben, 'Maple'));
+  expect(filter()(picture)).toEqual({ name: 'Maple' });
+});

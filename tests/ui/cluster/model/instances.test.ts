@@ -1,0 +1,31 @@
+/** What screens say about a protocol without a log. */
+import { expect, test } from 'vitest';
+import { botsOnlySentence, eraOf } from '#ui/cluster/model/instances.ts';
+import { seatOf, summaryOf } from './fixtures.ts';
+
+test('a screen says where to give an input only if no person can give one', () => {
+  const values = ['tea', 'soup'] as const;
+  const bot = seatOf(0, { bot: 'a bot in your tab' });
+  expect(botsOnlySentence([bot, seatOf(1)], { values, inputs: 'first' })).toContain(
+    'screen of Ana',
+  );
+  expect(botsOnlySentence([bot, seatOf(1)], { values, inputs: 'all' })).toBe('');
+  expect(botsOnlySentence([bot], { values, inputs: 'all' })).toContain('screen of Ana');
+});
+
+test('between two instances, a replica shows the phase in which it decided', () => {
+  const open = {
+    instance: 2,
+    input: null,
+    decision: null,
+    phase: 0,
+    wantsInput: true,
+    value: null,
+    tallies: [],
+    waitsFor: [],
+  };
+  const past = [{ instance: 1, input: 0, decision: 1, phase: 3 }] as const;
+  expect(eraOf(summaryOf({ term: 0, instances: { past, open } }))).toBe(3);
+  expect(eraOf(summaryOf({ term: 1, instances: { past, open } }))).toBe(1);
+  expect(eraOf(summaryOf({ term: 0 }))).toBe(0);
+});

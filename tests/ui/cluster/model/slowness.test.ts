@@ -1,0 +1,80 @@
+/** When a seat is called slow instead of dead, and when nothing is claimed. */
+import { describe, expect, test } from 'vitest';
+import type { LinkStatus } from '#runtime/mesh/transport.ts';
+import type { TabPace } from '#runtime/room/messages.ts';
+import { lateMsMin, paceNews, slownessOf } from '#ui/cluster/model/slowness.ts';
+
+const onTime: TabPace = {
+  lagMs: 4,
+  pageLagMs: 6,
+  presence: 'visible',
+  sleeps: 0,
+  sleptMs: 0,
+};
+const link = (deviceAnswers: boolean) => ({ deviceAnswers }) as LinkStatus;
+const heard = { pace: onTime, stale: false, heardAgoMs: 300, link: link(false) };
+
+describe('a seat', () => {
+  test('that is connected and on time is not slow', () => {
+    expect(slownessOf(heard)).toBeNull();
+  });
+
+  test('that reports late messages is slow', () => {
+    const pace = { ...onTime, lagMs: lateMsMin };
+    expect(slownessOf({ ...heard, pace })).toEqual({ why: 'late', ms: lateMsMin });
+  });
+
+  test('is not slow if only its page is: its replica runs in a worker', () => {
+    expect(slownessOf({ ...heard, pace: { ...onTime, pageLagMs: 60_000 } })).toBeNull();
+  });
+
+  test('that is silent is slow only if its device answers', () => {
+    const silent = { ...heard, stale: true, heardAgoMs: 5_000 };
+    expect(slownessOf(silent)).toBeNull();
+    expect(slownessOf({ ...silent, link: null })).toBeNull();
+    expect(slownessOf({ ...silent, link: link(true) })).toEqual({ why: 'silent', ms: 5_000 });
+  });
+
+  test('that is silent is not called late because of an old report', () => {
+    const pace = { ...onTime, lagMs: 5_000 };
+    expect(slownessOf({ ...heard, pace, stale: true, heardAgoMs: 9_000 })).toBeNull();
+  });
+
+  test('is asleep if its browser announced that, silent or not', () => {
+    const pace = { ...onTime, presence: 'frozen' } as const;
+    expect(slownessOf({ ...heard, pace })).toEqual({ why: 'asleep', ms: 300 });
+    expect(slownessOf({ ...heard, pace, stale: true, heardAgoMs: 40_000 })).toEqual({
+      why: 'asleep',
+      ms: 40_000,
+    });
+  });
+});
+
+describe('the event list', () => {
+  const news = (before: TabPace | null, after: TabPace | null) => paceNews('Ben', before, after);
+
+  test('tells once how long a tab was stopped', () => {
+    const slept = { ...onTime, sleeps: 1, sleptMs: 8_260 };
+    expect(news(onTime, slept)).toBe(
+      "Ben's tab stopped for 8.3 s and is back: it was slow, not dead",
+    );
+    expect(news(slept, slept)).toBeNull();
+  });
+
+  test('does not tell of earlier sleeps, nor of a reload', () => {
+    const slept = { ...onTime, sleeps: 2, sleptMs: 8_260 };
+    expect(news(null, slept)).toBeNull();
+    expect(news(slept, onTime)).toBeNull();
+  });
+
+  test('tells that a browser puts a tab to sleep', () => {
+    expect(news(onTime, { ...onTime, presence: 'frozen' })).toContain('slow, not dead');
+  });
+
+  test('tells of a lag when it begins, but not of a hidden page', () => {
+    const late = { ...onTime, lagMs: 1_240 };
+    expect(news(onTime, late)).toBe("Ben's tab is slow: messages reach it 1.2 s late");
+    expect(news(late, { ...late, lagMs: 1_900 })).toBeNull();
+    expect(news(onTime, { ...onTime, presence: 'hidden', pageLagMs: 1_000 })).toBeNull();
+  });
+});

@@ -1,0 +1,86 @@
+/** Trees of HotStuff, as replicas show them. Block `b7` has the digest `b7`; its view can be given separately. */
+import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { VotesSummary, BlockSummary, TreeSummary } from '#protocols/hotstuff/summary.ts';
+import { byzantineQuorum } from '#protocols/shared/contract/quorum.ts';
+import type { SeatView } from '#ui/cluster/model/seat.ts';
+import { idOf, seatOf, summaryOf } from '../../model/fixtures.ts';
+
+const viewOf = (digest: string): number => Number.parseInt(digest.slice(1), 10);
+export const upTo = (n: number): number[] => Array.from({ length: n }, (_, i) => i);
+
+/** `[b4, b5, …]`: each is the parent of the next, and places 0 to 2 certify all but the last. */
+export function branch(
+  digests: readonly string[],
+  over: Partial<BlockSummary> = {},
+): BlockSummary[] {
+  return digests.slice(1).map((digest, i): BlockSummary => {
+    const parent = digests[i] ?? '';
+    return {
+      digest,
+      parent,
+      parentView: viewOf(parent),
+      view: viewOf(digest),
+      height: viewOf(parent) + 1,
+      proposer: viewOf(digest) % 4,
+      batch: { command: { op: 'put', key: 'x', value: String(viewOf(digest)) } },
+      certificate: i < digests.length - 2 ? { phase: 'generic', signers: [0, 1, 2] } : null,
+      committed: false,
+      ...over,
+    };
+  });
+}
+
+/** Marks the named blocks as committed. */
+export function committing(blocks: readonly BlockSummary[], ...names: string[]): BlockSummary[] {
+  return blocks.map((block) => ({ ...block, committed: names.includes(block.digest) }));
+}
+
+export const ballot = (block: string, ...signers: number[]): VotesSummary => ({
+  phase: 'generic',
+  view: viewOf(block),
+  block,
+  signers,
+});
+
+export const at = (block: string) => ({ view: viewOf(block), block });
+
+/** A tree in the view of its newest block, without locks or commits, unless `over` says otherwise. */
+export function treeOf(
+  blocks: readonly BlockSummary[],
+  over: Partial<TreeSummary> = {},
+): TreeSummary {
+  const view = over.view ?? Math.max(1, ...blocks.map((block) => block.view));
+  return {
+    quorum: 3,
+    leaders: upTo(4).map((ahead) => (view + ahead) % 4),
+    highQC: ballot('b0'),
+    lock: at('b0'),
+    committed: at('b0'),
+    vote: null,
+    collected: null,
+    timeouts: null,
+    tcs: [],
+    resting: false,
+    ...over,
+    view,
+    blocks,
+  };
+}
+
+export function hotStuffSummary(tree: TreeSummary, n = 4): ReplicaSummary {
+  const configuration = { voters: upTo(n).map(idOf), votersOld: [], learners: [] };
+  return summaryOf({ term: tree.view, configuration, detail: tree });
+}
+
+/** One seat for each tree, of `n` voters. The first is this tab's seat. */
+export function seatsWith(trees: readonly TreeSummary[], over: Partial<SeatView> = {}): SeatView[] {
+  return trees.map((tree, i) =>
+    seatOf(i, { mine: i === 0, summary: hotStuffSummary(tree, trees.length), ...over }),
+  );
+}
+
+/** All `n` seats show the same tree. */
+export function agreed(tree: TreeSummary, n = 4): SeatView[] {
+  const quorum = byzantineQuorum(n);
+  return seatsWith(upTo(n).map(() => ({ ...tree, quorum })));
+}

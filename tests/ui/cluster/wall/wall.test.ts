@@ -1,0 +1,211 @@
+/** What a wall shows of a running cluster. */
+import { describe, expect, test } from 'vitest';
+import { quietWorld, stepsAt, type Script } from '#protocols/shared/checking/schedule.ts';
+import { logTailMax, type ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { ProtocolName } from '#protocols/registry.ts';
+import { jargonIn } from '#features/workshop/lessons/jargon.ts';
+import { simulatedPicture } from '#ui/screens/alone/picture.ts';
+import { typicalOf } from '#ui/cluster/model/backed.ts';
+import { unknownPeople } from '#ui/cluster/model/people-context.ts';
+import type { SeatView } from '#ui/cluster/model/seat.ts';
+import { matrixOf } from '#ui/cluster/protocols/pbft/slots.ts';
+import { screenOf } from '#ui/cluster/protocols/registry.ts';
+import { partitionOf, wallLayoutOf } from '#ui/cluster/wall/layout.ts';
+import { lieSentence, wallMarksOf } from '#ui/cluster/wall/story.ts';
+import { logsTable, wallGridOf } from '#ui/cluster/wall/tables.ts';
+import { knowing, knownSentences, plainHeadline, wallStateOf } from '#ui/cluster/wall/words.ts';
+import { played, put } from '../../screens/alone/played.ts';
+import { entryOf, faultOf, idOf, seatOf, summaryOf } from '../model/fixtures.ts';
+import { none, pbftSummary, slotOf } from '../protocols/pbft/fixtures.ts';
+import { sampled, withLog } from '../../../protocols/fixtures/harnesses.ts';
+import { nonEmpty, present } from '../../../setup/present.ts';
+
+const knows = knowing([]);
+const namesOf = (sides: readonly (readonly SeatView[])[]) =>
+  sides.map((side) => side.map(({ name }) => name).join(' '));
+const cutTo = (...peers: number[]) => ({
+  faults: peers.map((peer) => faultOf(peer, { cut: 'both' })),
+});
+
+/** The pictures of four replicas. */
+async function picturesOf(protocol: ProtocolName, steps: Script['steps'], until: number) {
+  const world = { ...quietWorld, nodes: 4, clients: 4, pace: 'wifi' } as const;
+  const timeline = await played({ title: '', protocol, bug: null, world, steps, until });
+  const cast = { genesis: timeline.genesis, name: timeline.story.name, self: null };
+  return timeline.frames.map((frame) => ({ at: frame.at, picture: simulatedPicture(frame, cast) }));
+}
+
+/** They get one command. With `lie`, the first one tells it. */
+async function momentsOf(protocol: ProtocolName, lie?: string) {
+  const behaviour = { what: lie ?? '', to: [2], with: [], when: null };
+  const steps = [
+    ...(lie ? stepsAt(0, { type: 'turn', machine: 0, behaviour }) : []),
+    ...stepsAt(100, put(2, 'pizza')),
+  ];
+  const pictures = await picturesOf(protocol, steps, 6_000);
+  return pictures.map(({ picture }, at) => ({ at, sent: 0, picture }));
+}
+
+async function tablesOf(protocol: ProtocolName, seats: readonly SeatView[]) {
+  const screen = screenOf(protocol);
+  const facts = { seats, people: unknownPeople, switches: [], knows, isAsked: true };
+  return [logsTable(facts, screen), (await screen.wall?.())?.wallTable(facts) ?? []].flat();
+}
+
+describe('sides', () => {
+  test('are the seats that reach each other, whichever end has cut the links', () => {
+    const seats = [seatOf(0, cutTo(1, 3)), seatOf(1, cutTo(2)), seatOf(2), seatOf(3, cutTo(2))];
+    expect(namesOf(partitionOf(seats))).toEqual(['Ana Cleo', 'Ben Dan']);
+  });
+
+  test('stay one while somebody reaches both, unless that seat is down', () => {
+    const ends = [seatOf(0, cutTo(1)), seatOf(1)];
+    expect(namesOf(partitionOf([...ends, seatOf(2)]))).toEqual(['Ana Ben Cleo']);
+    const crashed = seatOf(2, { condition: 'crashed' });
+    expect(namesOf(partitionOf([...ends, crashed]))).toEqual(['Ana Cleo', 'Ben']);
+  });
+
+  test.each([[3], [6], [9], [5, 4], [8, 1], [13], [31], [16, 15]])(
+    'of %i seats and more fit the picture, with names up to nine',
+    (...sizes) => {
+      const sides = sizes.map((length) => Array.from({ length }, (_, i) => seatOf(i)));
+      const { sides: placed, radius, labelWidth } = wallLayoutOf(sides, 36, 22);
+      const places = placed.flatMap((side) => side.places);
+      expect(labelWidth > 0 || places.length > 9).toBe(true);
+      for (const [i, { x, y }] of nonEmpty(places).entries()) {
+        expect(Math.min(x, y, 36 - x, 22 - y)).toBeGreaterThanOrEqual(radius);
+        const gaps = places.slice(i + 1).map((other) => Math.hypot(other.x - x, other.y - y));
+        expect(Math.min(...gaps)).toBeGreaterThan(2 * radius);
+      }
+    },
+  );
+});
+
+describe('words', () => {
+  test.each(sampled(withLog))(
+    '%s: before a lesson has said a word, no state and no table has it',
+    async (protocol) => {
+      const texts = new Set<string>();
+      for (const { picture } of await momentsOf(protocol)) {
+        const { seats } = picture;
+        for (const seat of seats) texts.add(wallStateOf(seat, seats, screenOf(protocol)).text);
+        for (const { title, facts, note } of await tablesOf(protocol, seats)) {
+          texts.add(`${title} ${knownSentences(note, knows)}`);
+          for (const { head, cells } of facts) {
+            texts.add(`${head} ${cells.map((cell) => cell?.text).join(' ')}`);
+          }
+        }
+      }
+      expect([...texts].join()).toContain('pizza');
+      expect([...texts].filter((text) => jargonIn(text).length > 0)).toEqual([]);
+    },
+  );
+
+  test('a no-op appears once the lesson has said the word', () => {
+    const log = [{ ...entryOf(1, 1), kind: 'noop', batch: {} } as const, entryOf(2, 1)];
+    const seats = [seatOf(0, { summary: summaryOf({ log, lastIndex: 2 }) })];
+    const shown = (said: Parameters<typeof knowing>[0]) =>
+      logsTable(
+        { seats, people: unknownPeople, switches: [], knows: knowing(said), isAsked: false },
+        screenOf('raft'),
+      ).facts.map(({ cells }) => cells[0]?.text);
+    expect(shown(['term'])).toEqual(['2']);
+    expect(shown(['no-op'])).toEqual(['no-op', '2']);
+  });
+
+  test('a headline has no numbers of the catalogue', () => {
+    expect(plainHeadline('Ana lies (PB1, G9) again (command 2)')).toBe(
+      'Ana lies again (command 2)',
+    );
+  });
+
+  test('in a crowd, seats with equal cells share a line', () => {
+    const names = Array.from({ length: 31 }, (_, i) => `S${i}`);
+    const cells = names.map((_, i) =>
+      i === 4 ? null : ({ text: 'soup', state: 'done' } as const),
+    );
+    const { lines } = wallGridOf({ title: '', note: '', facts: [{ head: '1', cells }] }, names);
+    expect(lines.map(({ head }) => head)).toEqual(['30 computers', 'S4']);
+  });
+});
+
+describe('the table', () => {
+  // The pause lets a checkpoint become stable before the next command. Then the logs of PBFT have no entry left.
+  test.each(sampled(withLog))(
+    '%s: is never empty once a command is final, also just after a checkpoint',
+    async (protocol) => {
+      const steps = stepsAt(100, { type: 'writer', client: 0, pauseTicks: 500 });
+      const later = (await picturesOf(protocol, steps, 20_000)).filter(({ at }) => at > 5_000);
+      for (const { at, picture } of nonEmpty(later)) {
+        for (const { facts } of nonEmpty(await tablesOf(protocol, picture.seats))) {
+          expect(facts, `at tick ${at}`).not.toEqual([]);
+        }
+      }
+    },
+  );
+
+  const logsOf = (...summaries: readonly Partial<ReplicaSummary>[]) => {
+    const seats = summaries.map((one, i) => seatOf(i, { summary: summaryOf(one) }));
+    const facts = { seats, people: unknownPeople, switches: [], knows, isAsked: false };
+    return logsTable(facts, screenOf('raft'));
+  };
+
+  test('says who has replaced its whole log with a snapshot', () => {
+    const compacted = { log: [], lastIndex: 16, commitIndex: 16, snapshotIndex: 16 };
+    const { facts, note } = logsOf(compacted, compacted, { log: [], lastIndex: 0 });
+    const snapshot = { text: 'snapshot', state: 'done' };
+    expect(facts.map(({ cells }) => cells)).toEqual([[snapshot, snapshot, null]]);
+    expect(note).toContain('A snapshot keeps only the result');
+  });
+
+  test('says “No command yet” only if it sees the whole log', () => {
+    const noopsUpTo = (lastIndex: number) => {
+      const noop = (index: number) => ({ ...entryOf(index, 1), kind: 'noop', batch: {} }) as const;
+      const log = Array.from({ length: lastIndex }, (_, i) => noop(i + 1)).slice(-logTailMax);
+      return logsOf({ log, lastIndex }).note;
+    };
+    expect(noopsUpTo(logTailMax)).toBe('No command yet.');
+    expect(noopsUpTo(logTailMax + 1)).toBe('No new command.');
+  });
+});
+
+describe('a liar', () => {
+  test('is never the witness, nor is a crashed seat', () => {
+    const liar = seatOf(0, { liar: 'declared', mine: true });
+    const seats = [liar, seatOf(1, { condition: 'crashed' }), seatOf(2)];
+    expect(present(typicalOf(seats)).name).toBe('Cleo');
+  });
+
+  test('as the primary of PBFT makes no honest backup look guilty', () => {
+    const slot = slotOf({ prepares: { ...none, conflicting: [2] } });
+    const seats = [seatOf(0, { liar: 'convicted' }), seatOf(1), seatOf(2), seatOf(3)];
+    expect(matrixOf(slot, pbftSummary([slot]), seats).rows[2]?.marks.prepare).toBe('misled');
+  });
+
+  test('[PB1] the wall says who told what to whom until the end, and marks no honest seat', async () => {
+    const moments = await momentsOf('pbft', 'PB1');
+    const { picture } = present(moments.at(-1));
+    expect(lieSentence(picture, moments)).toMatch(/^S1 told S.*, and told S/);
+    expect(lieSentence(picture, moments)).toContain('“x = pizza”');
+    const tables = await Promise.all(moments.map((one) => tablesOf('pbft', one.picture.seats)));
+    const honest = tables
+      .flat()
+      .flatMap(({ facts }) => facts.flatMap(({ cells }) => cells.slice(1)));
+    expect(new Set(honest.flatMap((cell) => cell?.state ?? []))).toEqual(new Set(['open', 'done']));
+    expect(wallMarksOf(moments).map(({ text }) => text)).toContain('S1 lies');
+  });
+
+  test('without evidence is told by the logs of its followers', () => {
+    const follower = (n: number, value: string) => {
+      const log = [
+        { ...entryOf(1, 1), batch: { command: { op: 'put', key: 'x', value } } as const },
+      ];
+      return seatOf(n, { summary: summaryOf({ term: 1, leader: idOf(0), log, lastIndex: 1 }) });
+    };
+    const others = [follower(1, 'tea'), follower(2, 'soup'), follower(3, 'tea')];
+    const told = (liar: SeatView['liar']) =>
+      lieSentence({ seats: [seatOf(0, { liar }), ...others], convictions: [] }, []);
+    expect(told('declared')).toBe('Ana told Ben and Dan “x = tea”, and told Cleo “x = soup”.');
+    expect(told(null)).toBe('');
+  });
+});

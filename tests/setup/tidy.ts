@@ -37,7 +37,7 @@ function isReference(node: ts.Identifier): boolean {
 }
 
 /** Cores, and the programs of clients. `protocol.ts` is not part of a step, so it may load the test harness. */
-const pureCode = /^protocols\/(?!\w+\/protocol\.ts$)|^src\/lib\/features\/[^/]+\/program\//;
+const pureCode = /^protocols\/(?!.*\/protocol\.ts$)|^src\/lib\/features\/[^/]+\/program\//;
 
 export function purityFindings(source: Source): string[] {
   if (!pureCode.test(source.path)) return [];

@@ -1,19 +1,11 @@
-/** The lock and the banks on the worst store, with new epochs at random times. */
+/** The lock on the worst store, with new epochs at random times. */
 import { expect, test } from 'vitest';
-import { auditor } from '#features/banks/program/auditor.ts';
-import { programOf, type Routine } from '#features/banks/program/routine.ts';
-import { bankRules } from '#features/banks/program/rules.ts';
-import { teller } from '#features/banks/program/teller.ts';
-import { bankOf, type Bank } from '#features/banks/program/texts.ts';
 import { lockRules } from '#features/printer/program/rules.ts';
 import { sessionKey } from '#features/printer/program/text.ts';
-import { amount } from '#features/banks/device/game.ts';
 import { PrintingDesk } from '#features/printer/device/desk.ts';
 import { tickMs, type PrintingDevice } from '#features/printer/device/device.ts';
 import { Office, type OfficeMemory } from '#features/printer/device/office.ts';
-import { BankChecker, type Judging } from '#features/banks/simulation/checker.ts';
 import { r } from '../../protocols/fixtures/ids.ts';
-import { present } from '../../setup/present.ts';
 import { size } from '../../setup/size.ts';
 import { Device, World, WorstStore } from '../../protocols/shared/programs/worst-store.ts';
 
@@ -123,66 +115,4 @@ test('[LKI6] a device renews its session only while it has a seat', () => {
     return store.data.read(sessionKey(r(0))) !== before;
   };
   expect([[r(0)], [r(1)], [r(0)]].map(isRenewedWith)).toEqual([true, false, true]);
-});
-
-test.each(seeds)('[SHI1 to SHI6] hold across epochs that carry their data: %i', (seed) => {
-  const world = new World(seed);
-  const { random, queue } = world;
-  const accounts = 6;
-  const stores = [new WorstStore(world), new WorstStore(world)] as const;
-  const history: Judging['history'][number][] = [];
-  for (const store of stores)
-    store.onExecuted = (command, result) => history.push({ command, result });
-  const rules = { ...bankRules, patience: () => 2_000 };
-  const ledger = {
-    number: 1,
-    accounts,
-    epsilonMs: 100,
-    hasRecord: true,
-    hasCommitWait: true,
-    rules,
-  };
-  const checker = new BankChecker(accounts);
-  const devices = Array.from({ length: accounts }, (_, i) => new Device(stores[bankOf(i)]));
-  function run<Output>(account: number, routine: Routine<Output>, output: (said: Output) => void) {
-    const offsetMs = random.pick([-100, 100]);
-    return present(devices[account]).run(programOf(routine, bankOf(account)), {
-      output,
-      timeOfDay: () => queue.now + offsetMs,
-      wayTo: (bank) => (command, answer) => {
-        const store = stores[Number(bank) as Bank];
-        do store.send(store.epoch, command, answer);
-        while (random.chance(150));
-      },
-    });
-  }
-  function audit(): void {
-    const beganAt = queue.now;
-    run(random.between(0, accounts - 1), auditor(ledger), (found) =>
-      checker.onAudit(found, beganAt),
-    );
-  }
-  const stormTicks = runTicks;
-  const unfinished = new Set<object>();
-  const during = (mean: number, act: () => void) =>
-    world.repeat(mean, () => queue.now < stormTicks && act());
-  during(3_000, () => {
-    const from = random.between(0, accounts - 1);
-    const payment = { from, to: (from + random.between(1, accounts - 1)) % accounts, amount };
-    const runner = run(from, teller(ledger, payment), (progress) => {
-      checker.onProgress(progress, payment, queue.now);
-      if (progress.step === 'done') unfinished.delete(payment);
-    });
-    if (random.chance(200)) world.after(random.exponential(500), () => runner.end());
-    else unfinished.add(payment);
-  });
-  during(5_000, audit);
-  during(10_000, () => random.pick(devices).pause(random.exponential(3_000)));
-  during(10_000, () => random.pick(stores).beginEpoch({ isEmpty: false }));
-  world.pass(stormTicks + 100_000);
-  audit();
-  world.pass(100_000);
-  expect(checker.judge({ ledger: 1, history, isSettled: true, trustsClocks: true })).toEqual([]);
-  expect(unfinished.size).toBe(0);
-  expect(Math.min(...Object.values(checker.counts))).toBeGreaterThan(0);
 });

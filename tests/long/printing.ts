@@ -15,12 +15,12 @@ const lookMs = 2_000;
 
 /** What the printer's tab knows; `null` until the printer runs. */
 const boardOf = (tab: Tab) =>
-  tab.inPage(({ synod }) => synod.screen?.printer.printing?.board ?? null);
+  tab.inPage(({ synod }) => synod.screen?.activities.printer.instance?.board ?? null);
 
 /** Presses *Print my page*, unless this person waits or prints already. */
 const print = (tab: Tab): Promise<void> =>
   tab.inPage(({ synod }) => {
-    const desk = synod.screen?.printer.printing?.desk;
+    const desk = synod.screen?.activities.printer.instance?.desk;
     if (desk && desk.phase !== 'waiting' && desk.phase !== 'printing')
       desk.perform({ type: 'print' });
   });
@@ -29,7 +29,14 @@ const print = (tab: Tab): Promise<void> =>
 async function printAndJudge({ tabs }: Room, minutes: number, report: Report): Promise<void> {
   const [office] = tabs;
   if (!office) throw new Error('a room needs a tab');
-  await office.inPage(({ synod }) => synod.screen?.orders.openPrinter('lock'));
+  await office.inPage(({ synod: { screen } }) =>
+    screen?.activities.printer.set(() => ({
+      tab: screen.session.id,
+      id: 1,
+      guard: 'lock',
+      waitsAtRandom: true,
+    })),
+  );
   await until(
     'all have a session',
     async () => (await boardOf(office))?.here.length === tabs.length,

@@ -54,7 +54,7 @@ async function begin(room: Room, protocol: ProtocolName): Promise<void> {
 
 async function recordingOf(tab: Tab): Promise<Bytes> {
   const text = await tab.inPage(async ({ synod }) => {
-    const bytes = (await synod.screen?.session.gossip.recordings.own()) ?? new Uint8Array();
+    const bytes = (await synod.screen?.session.recordings.own()) ?? new Uint8Array();
     return btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
   });
   return new Uint8Array(Buffer.from(text, 'base64'));

@@ -82,7 +82,7 @@ export async function watchers(options: LongOptions, report: Report): Promise<vo
     for (const tab of all) await linked(tab, all.length - 1);
     await tell('all linked with all');
     await first.inPage(({ synod }) =>
-      synod.screen?.session.gossip.keeper.order(() => ({ relayed: true })),
+      synod.screen?.session.keeper.order(() => ({ relayed: true })),
     );
     for (const tab of voters) await linked(tab, seats);
     await tell('by relays');

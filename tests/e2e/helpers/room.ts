@@ -105,7 +105,7 @@ export async function joinRoom(page: Page, room: Pick<Room, 'code' | 'url'>, nam
  */
 async function expectArrived(page: Page, n: number): Promise<void> {
   await page.waitForFunction(
-    (count) => globalThis.synod.screen?.session.gossip.members.present().length === count,
+    (count) => globalThis.synod.screen?.session.members.present().length === count,
     n,
     promptly,
   );

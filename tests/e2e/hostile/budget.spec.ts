@@ -57,7 +57,7 @@ async function forgeAnswer(page: Page, trueRun: string): Promise<void> {
     ({ id, all }) => {
       const bot = globalThis.synod.screens.all.find(({ session }) => session.id === id);
       const part = { first: 0, total: all.length, bytes: Uint8Array.from(all) };
-      if (bot) bot.session.gossip.recordings.lives.read = () => Promise.resolve(part);
+      if (bot) bot.session.recordings.lives.read = () => Promise.resolve(part);
     },
     { id: member, all: Array.from(answer) },
   );

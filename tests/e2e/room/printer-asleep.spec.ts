@@ -20,10 +20,17 @@ test(
     // The start gives Eva a seat.
     await enterHall(eva.page, link, eva.name);
     await wall.evaluate(async () => {
-      const orders = globalThis.synod.screen?.orders;
-      await orders?.addBots(2);
-      await orders?.start();
-      await orders?.openPrinter('fencing');
+      const { screen } = globalThis.synod;
+      if (!screen) throw new Error('this tab is in no room');
+      await screen.orders.addBots(2);
+      await screen.orders.start();
+      const tab = screen.session.id;
+      await screen.activities.printer.set(() => ({
+        tab,
+        id: 1,
+        guard: 'fencing',
+        waitsAtRandom: true,
+      }));
     });
     const here = wall.getByRole('region', { name: 'Who is here' });
     await expect(here).toContainText('3 of 3');
@@ -35,7 +42,9 @@ test(
     const wake = await stopBrowser(browser);
     try {
       await wall.evaluate(() =>
-        globalThis.synod.screens.all[1]?.printer.printing?.desk?.perform({ type: 'print' }),
+        globalThis.synod.screens.all[1]?.activities.printer.instance?.desk?.perform({
+          type: 'print',
+        }),
       );
       const guest = await context.newPage();
       await enterHall(guest, link, 'Cleo');

@@ -16,10 +16,11 @@ async function addBotsAndStart(page: Page): Promise<void> {
 /** A bot sends the first line of a page with `token`. */
 const sendLine = (page: Page, token: number): Promise<void> =>
   page.evaluate((ticket) => {
-    const { session, printer } = globalThis.synod.screens.all[1] ?? {};
-    if (!session || !printer?.order) throw new Error('this tab has no bot with a printer');
+    const printer = globalThis.synod.screens.all[1]?.activities.printer;
+    if (!printer?.config) throw new Error('this tab has no bot with a printer');
     const slip = { epoch: 1, believes: true, lines: [{ serial: 1, number: 1, token: ticket }] };
-    session.gossip.say(printer.order.tab, { type: 'printerSlip', printer: printer.order.id, slip });
+    const message = { type: 'printerSlip', printer: printer.config.id, slip };
+    printer.visit.session.router.channel(printer.ui.activity).send(printer.config.tab, message);
   }, token);
 
 test('by keyboard, the facilitator turns fencing on, prints, and puts the printer away', async ({
@@ -57,7 +58,7 @@ test('a wall shows the printer', async ({ page: wall }) => {
   await tap(wall, 'Printer');
   await expect(wall.getByRole('region', { name: 'Who is here' })).toContainText('3 of 3');
   await wall.evaluate(() =>
-    globalThis.synod.screens.all[1]?.printer.printing?.desk?.perform({ type: 'print' }),
+    globalThis.synod.screens.all[1]?.activities.printer.instance?.desk?.perform({ type: 'print' }),
   );
   await expect(now(wall)).toContainText('1 page, 0 mixed.');
   await expectReadableWall(wall);

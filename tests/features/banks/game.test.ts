@@ -5,19 +5,20 @@ import { openingBoard } from '#features/banks/device/board.ts';
 import { atScene, firstGame, recast, scenes, type SceneName } from '#features/banks/device/game.ts';
 import {
   bankingLimits,
-  bankingMessageSchemas,
+  bankingMessages,
   type BankingMessage,
 } from '#features/banks/device/messages.ts';
-import { roomRows } from '#runtime/room/guard/table.ts';
 import { bankDictionary } from '#features/banks/ui/glossary.ts';
 import { piecesOf } from '#ui/base/kit/glossary/glossary.ts';
 import { sceneWords } from '#features/banks/ui/rounds.ts';
 import { ben, cleo, dan, Town } from './town.ts';
 
 const names = ['Ana', 'Ben', 'Cleo', 'Dan'];
-const schema = v.variant('type', bankingMessageSchemas);
 const fits = (message: BankingMessage): boolean =>
-  v.is(schema, message) && JSON.stringify(message).length <= roomRows[message.type].kB * 1_000;
+  bankingMessages.some(
+    ({ schema, rule }) =>
+      v.is(schema, message) && JSON.stringify(message).length <= rule.kB * 1_000,
+  );
 
 /** Lets the phones play a scene for `ticks`. Returns the sentence below the caption, and the states of the transfers. */
 function play(name: SceneName, ticks: number) {

@@ -7,9 +7,9 @@ const partsOf = (entry: string): string[] =>
 
 test('a room loads only the schemas of two banks, and what loads the rest', () => {
   expect(partsOf('src/lib/app/shell/member-page.ts').sort()).toEqual([
+    'src/lib/features/banks/activity.ts',
     'src/lib/features/banks/device/messages.ts',
     'src/lib/features/banks/ui/BanksButton.svelte',
-    'src/lib/features/banks/ui/BanksScreen.svelte',
-    'src/lib/features/banks/ui/slot.svelte.ts',
+    'src/lib/features/banks/ui/activity.ts',
   ]);
 });

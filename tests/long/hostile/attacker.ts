@@ -4,8 +4,9 @@ import { isBuiltIn } from '#protocols/registry.ts';
 import type { Section } from '#runtime/mesh/transport.ts';
 import { refusalMs } from '#runtime/room/guard/budgets.ts';
 import { isRelayable } from '#runtime/room/guard/guard.ts';
+import type { MessageRule } from '#runtime/room/guard/rule.ts';
 import { typed } from '#runtime/room/guard/sections.ts';
-import { costMsOf, table, type ContentType } from '#runtime/room/guard/table.ts';
+import { costMsOf, type MessageTable, type MessageType } from '#runtime/room/guard/table.ts';
 import { writeRelayed, type RelayedKind } from '#runtime/room/relays/relayed-message.ts';
 import { createSigner, identityOf } from '#runtime/room/seats/identity.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
@@ -43,7 +44,7 @@ const heardShare = 0.1;
 
 export class Attacker {
   /** By row: the messages that a link has accepted, counted once for each target. */
-  readonly sent: Partial<Record<ContentType, number>> = {};
+  readonly sent: Record<MessageType, number> = {};
   readonly fingerprints = new Set<string>();
   readonly standing: Standing;
   isFlooding = false;
@@ -53,16 +54,17 @@ export class Attacker {
   readonly #messages: HostileMessages;
   readonly #signer: ReturnType<typeof createSigner>;
   /** In turn. */
-  readonly #types: ContentType[];
-  readonly #dueAt = new Map<ContentType, number>();
-  readonly #newest = new Map<ContentType, Drawn>();
+  readonly #table: MessageTable;
+  readonly #types: MessageType[];
+  readonly #dueAt = new Map<MessageType, number>();
+  readonly #newest = new Map<MessageType, Drawn>();
   /** When the receivers have forgotten the refusals so far. */
   #paidAt = 0;
   #relayedNumber = 2 ** 40;
   #isStopped = false;
 
   constructor(session: RoomSession, plan: Plan) {
-    const { run, options, gossip } = session;
+    const { run, options, keeper, members } = session;
     if (!run) throw new Error('the attacker has no epoch');
     const { protocol, cluster } = run.setting;
     if (!isBuiltIn(protocol)) throw new Error('the attacker knows only built-in protocols');
@@ -70,19 +72,25 @@ export class Attacker {
     const identity = forwardsFor ? identityOf(new Uint8Array(forwardsFor)) : options.seat.identity;
     this.standing = standing;
     this.#session = session;
+    this.#table = session.guard.table;
     this.#plan = plan;
     this.#random = new Random(seed);
     this.#signer = createSigner(browserThread, identity);
     const domain = domainOf(run.setting);
-    this.#messages = new HostileMessages({ identity, mark, protocol, domain }, this.#random);
+    this.#messages = new HostileMessages(
+      { identity, mark, protocol, domain, table: this.#table },
+      this.#random,
+    );
     // Raft promises nothing if a seat lies in the protocol.
     this.#types = this.#messages.types.filter(
-      (type) => (type !== 'consensus' || protocol === 'pbft') && (!forwardsFor || mayRelay(type)),
+      (type) =>
+        (type !== 'consensus' || protocol === 'pbft') &&
+        (!forwardsFor || mayRelay(this.#table.ruleOf(type))),
     );
     const { drawer } = this.#messages;
     drawer.remember('cluster', cluster);
-    drawer.remember('charter', { type: 'charter', signed: gossip.keeper.newest });
-    for (const { id } of gossip.members.all()) drawer.remember('id', id);
+    drawer.remember('charter', { type: 'charter', signed: keeper.newest });
+    for (const { id } of members.all()) drawer.remember('id', id);
     const heard = new Set<string>();
     onTaken(session, (from, message) => {
       const isWanted = !heard.has(message.type) || this.#random.chance(heardShare);
@@ -119,19 +127,22 @@ export class Attacker {
       this.#types.push(...this.#types.splice(this.#types.indexOf(costly), 1));
       await this.#send(costly);
     }
-    const dueAt = (type: ContentType): number => this.#dueAt.get(type) ?? 0;
+    const dueAt = (type: MessageType): number => this.#dueAt.get(type) ?? 0;
     const [type] = this.#types
       .filter((one) => this.#refusalMsOf(one) === 0 && dueAt(one) <= now)
       .sort((a, b) => dueAt(a) - dueAt(b));
     if (!type) return;
     const { bytes } = await this.#send(type);
-    this.#dueAt.set(type, now + Math.max(pauseMsMin, costMsOf(type, bytes) / carefulShare));
+    this.#dueAt.set(
+      type,
+      now + Math.max(pauseMsMin, costMsOf(this.#table.ruleOf(type), bytes) / carefulShare),
+    );
   }
 
   /** What a drawn message of this row will probably cost. A removed guest has nothing to lose. */
-  #refusalMsOf(type: ContentType): number {
+  #refusalMsOf(type: MessageType): number {
     const { standing } = this;
-    const { from, answers, travels } = table[type];
+    const { from, answers, travels } = this.#table.ruleOf(type);
     if (standing === 'removed') return 0;
     if (answers) return refusalMs.unasked;
     if (!from.includes(standing)) return refusalMs.role;
@@ -139,14 +150,16 @@ export class Attacker {
     return travels === 'onward' ? refusalMs.invalid : 0;
   }
 
-  async #send(type: ContentType): Promise<Drawn> {
+  async #send(type: MessageType): Promise<Drawn> {
     const drawn = this.#messages.draw(type);
     const { targets, forwardsFor } = this.#plan;
     this.fingerprints.add(
-      fingerprintOf(typed(drawn.section) ?? { type, body: drawn.section.bytes }),
+      fingerprintOf(typed(drawn.section, this.#table) ?? { type, body: drawn.section.bytes }),
     );
     this.#newest.set(type, drawn);
-    const isRelayed = forwardsFor !== null || (mayRelay(type) && this.#random.chance(relayedShare));
+    const isRelayed =
+      forwardsFor !== null ||
+      (mayRelay(this.#table.ruleOf(type)) && this.#random.chance(relayedShare));
     for (const to of targets) {
       this.#put(to, type, isRelayed ? await this.#relayed(to, drawn.section) : drawn.section);
     }
@@ -174,18 +187,18 @@ export class Attacker {
     }
   }
 
-  #put(to: MemberId, type: ContentType, section: Section) {
+  #put(to: MemberId, type: MessageType, section: Section) {
     const outcome = this.#session.mesh.send(to, [section]);
     if (outcome !== 'no-link') this.sent[type] = (this.sent[type] ?? 0) + 1;
     return outcome;
   }
 }
 
-const mayRelay = (type: ContentType): boolean => isRelayable(type, '' as MemberId);
+const mayRelay = (rule: MessageRule): boolean => isRelayable(rule, '' as MemberId);
 
 /** A hostile page does not leave when it is told to. */
 function ignoreRemoval(session: RoomSession): void {
   session.leave = () => undefined;
   session.mesh.leave = () => undefined;
-  session.gossip.keeper.offer = () => Promise.resolve(null);
+  session.keeper.offer = () => Promise.resolve(null);
 }

@@ -4,9 +4,9 @@
  * fuzz.ts sends malformed ones, which end at the schemas; these reach the handlers and the screens.
  */
 import { fileURLToPath } from 'node:url';
-import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
-import { schemasOf, table, type ContentType } from '#runtime/room/guard/table.ts';
+import type { ProtocolName } from '#protocols/registry.ts';
 import { pageScript } from '../../setup/page-script.ts';
+import { present } from '../../setup/present.ts';
 import { LongBrowser } from '../browser.ts';
 import { besideFlood } from '../flood.ts';
 import type { LongOptions } from '../main.ts';
@@ -153,7 +153,11 @@ async function judgeTraffic(
   report: Report,
 ): Promise<void> {
   const attackers = await endAttack(room);
-  const types = Object.keys(schemasOf(protocolNamed(protocol))) as ContentType[];
+  const rows = await inHostilePage(
+    present(room.honest[0]),
+    ({ hostile: { witness } }, name) => witness?.rows(name) ?? [],
+    protocol,
+  );
   const missed = [...mutedEarly].map((standing) => `the ${standing} was muted before it flooded`);
   const forbidden: string[] = [];
   for (const standing of standings) {
@@ -180,15 +184,14 @@ async function judgeTraffic(
         `${sum(taken.map(([, count]) => count))} taken of ${takenTypes.size} rows; ` +
         `${sum(heard.map(({ refused }) => refused))} refused by the table or a handler`,
     );
-    for (const type of types) {
-      const { from, answers } = table[type];
+    for (const [type, { from, answers }] of rows) {
       const isAllowed = standing !== 'removed' && from.includes(standing);
       if (!isAllowed && takenTypes.has(type)) forbidden.push(`${type} of the ${standing}`);
       if (isAllowed && !answers && sentTypes.has(type) && !takenTypes.has(type))
         missed.push(`no ${type} of the ${standing} was taken`);
     }
   }
-  const looked = types.length * standings.length;
+  const looked = rows.length * standings.length;
   report.verdict({
     title: `${protocol}: inside its budget, each allowed row reaches its handler`,
     looked,

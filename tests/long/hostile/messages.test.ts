@@ -4,11 +4,12 @@ import { describe, expect, test } from 'vitest';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import { typed } from '#runtime/room/guard/sections.ts';
-import { schemasOf, table } from '#runtime/room/guard/table.ts';
 import { identityOf } from '#runtime/room/seats/identity.ts';
+import { table } from '../../runtime/room/guard/app-table.ts';
+import { allSchemasOf } from '../../runtime/room/guard/schemas.ts';
 import { Random } from '../random.ts';
 import { HostileMessages } from './messages.ts';
-import { nonEmpty } from '../../setup/present.ts';
+import { nonEmpty, present } from '../../setup/present.ts';
 
 const drawsCount = 6;
 const cluster = '0123456789abcdef';
@@ -16,23 +17,26 @@ const cluster = '0123456789abcdef';
 function messagesOf(protocol: ProtocolName): HostileMessages {
   const identity = identityOf(new Uint8Array(32).fill(1));
   const domain = { protocol, version: 1, cluster: cluster.repeat(4), epoch: 1 };
-  const messages = new HostileMessages({ identity, mark: 'MARK', protocol, domain }, new Random(1));
+  const messages = new HostileMessages(
+    { identity, mark: 'MARK', protocol, domain, table },
+    new Random(1),
+  );
   messages.drawer.remember('cluster', cluster);
   return messages;
 }
 
 describe.each(['raft', 'pbft'] as const)('under %s', (protocol) => {
-  const schemas = schemasOf(protocolNamed(protocol));
+  const schemas = allSchemasOf(table, protocolNamed(protocol));
 
   test('[T3] every row with a schema is drawn, passes that schema, and has the size of its row', () => {
     const messages = messagesOf(protocol);
-    expect(messages.types).toEqual(Object.keys(schemas));
+    expect(messages.types).toEqual([...schemas.keys()]);
     for (const type of nonEmpty(messages.types)) {
       for (let i = 0; i < drawsCount; i++) {
         const { message, bytes, section } = messages.draw(type, [500, 4_000]);
-        expect(v.is(schemas[type], message), type).toBe(true);
-        expect(bytes, type).toBeLessThanOrEqual(1_000 * table[type].kB);
-        expect(typed(section)?.type).toBe(type);
+        expect(v.is(present(schemas.get(type)), message), type).toBe(true);
+        expect(bytes, type).toBeLessThanOrEqual(1_000 * table.ruleOf(type).kB);
+        expect(typed(section, table)?.type).toBe(type);
       }
     }
   });
@@ -43,5 +47,7 @@ test('draws have the largest number, the real cluster, the mark, and nearly the 
   const drawn = Array.from({ length: 12 }, () => messages.draw('steps', [Infinity]));
   const text = JSON.stringify(drawn.map(({ message }) => message));
   for (const part of [String(limits.integerMax), cluster, 'MARK']) expect(text).toContain(part);
-  expect(Math.max(...drawn.map(({ bytes }) => bytes))).toBeGreaterThan(500 * table.steps.kB);
+  expect(Math.max(...drawn.map(({ bytes }) => bytes))).toBeGreaterThan(
+    500 * table.ruleOf('steps').kB,
+  );
 });

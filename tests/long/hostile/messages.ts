@@ -18,8 +18,10 @@ import { packMessages } from '#runtime/host/packing.ts';
 import { bytesOfJson, decodeJson } from '#runtime/host/wire.ts';
 import type { Section } from '#runtime/mesh/transport.ts';
 import { sectionOfBody, type Typed } from '#runtime/room/guard/sections.ts';
-import { schemasOf, table, traceRows, type ContentType } from '#runtime/room/guard/table.ts';
+import { traceRows, type MessageTable, type MessageType } from '#runtime/room/guard/table.ts';
 import type { Identity } from '#runtime/room/seats/identity.ts';
+import { allSchemasOf } from '../../runtime/room/guard/schemas.ts';
+import { present } from '../../setup/present.ts';
 import type { Random } from '../random.ts';
 import { Drawer } from './draw.ts';
 
@@ -35,10 +37,11 @@ export interface Author {
   readonly mark: string;
   readonly protocol: ProtocolName;
   readonly domain: SigningDomain;
+  readonly table: MessageTable;
 }
 
 export interface Drawn {
-  readonly type: ContentType;
+  readonly type: MessageType;
   readonly message: unknown;
   /** Of its JSON. */
   readonly bytes: number;
@@ -47,11 +50,11 @@ export interface Drawn {
 
 export class HostileMessages {
   /** Every row with a schema. */
-  readonly types: readonly ContentType[];
+  readonly types: readonly MessageType[];
   readonly drawer: Drawer;
   readonly #author: Author;
   readonly #random: Random;
-  readonly #schemas: ReturnType<typeof schemasOf>;
+  readonly #schemas: ReturnType<typeof allSchemasOf>;
   readonly #envelopes: Envelopes<unknown>;
   #signaturesLeft = 0;
 
@@ -59,19 +62,19 @@ export class HostileMessages {
     const protocol = protocolNamed(author.protocol);
     this.#author = author;
     this.#random = random;
-    this.#schemas = schemasOf(protocol);
+    this.#schemas = allSchemasOf(author.table, protocol);
     this.#envelopes = new Envelopes(protocol);
-    this.types = Object.keys(this.#schemas) as ContentType[];
+    this.types = [...this.#schemas.keys()];
     this.drawer = new Drawer(random);
   }
 
   /** Keeps a real message for changed copies. */
-  hear({ type, body }: Typed): void {
-    if (!Object.hasOwn(this.#schemas, type)) return;
+  hear({ type, rule, body }: Typed): void {
+    if (!this.#schemas.has(type)) return;
     const decoded =
       type === 'consensus'
         ? this.#envelopes.decode(body)
-        : decodeJson(v.unknown(), body, 1_000 * table[type].kB);
+        : decodeJson(v.unknown(), body, 1_000 * rule.kB);
     if (decoded.ok) this.drawer.remember(type, decoded.value);
   }
 
@@ -80,9 +83,9 @@ export class HostileMessages {
    *
    * @param sizes in bytes; one of them is drawn as the limit
    */
-  draw(type: ContentType, sizes: readonly number[] = usualSizes): Drawn {
-    const schema = this.#schemas[type];
-    const bytesMax = 1_000 * table[type].kB;
+  draw(type: MessageType, sizes: readonly number[] = usualSizes): Drawn {
+    const schema = present(this.#schemas.get(type));
+    const bytesMax = 1_000 * this.#author.table.ruleOf(type).kB;
     const mark = type in traceRows || type === 'lesson' ? this.#author.mark : '';
     let room = Math.min(bytesMax, this.#random.some(sizes, 1)[0] ?? 0);
     for (let tries = 0; tries < triesMax; tries++, room *= 0.8) {
@@ -98,7 +101,7 @@ export class HostileMessages {
     throw new Error(`found no well-formed message of the type “${type}”`);
   }
 
-  #section(type: ContentType, message: unknown, json: Uint8Array<ArrayBuffer>): Section {
+  #section(type: MessageType, message: unknown, json: Uint8Array<ArrayBuffer>): Section {
     if (type === 'request' || type === 'reply') return { kind: type, bytes: packMessages(json) };
     if (type === 'consensus') {
       const [bytes = json] = this.#envelopes.encode(message as Envelope<unknown>);
@@ -108,7 +111,7 @@ export class HostileMessages {
   }
 
   /** `value` with the author's valid signatures and its own clients, so that a replica's core gets it. */
-  #asOwn(value: unknown, type: ContentType): unknown {
+  #asOwn(value: unknown, type: MessageType): unknown {
     if (typeof value !== 'object' || value === null) return value;
     if (Array.isArray(value)) return value.map((item) => this.#asOwn(item, type));
     const { identity, domain } = this.#author;

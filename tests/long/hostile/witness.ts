@@ -3,8 +3,11 @@ import { ownerOf, type MemberId } from '#protocols/shared/contract/ids.ts';
 import { decodeReplies } from '#runtime/host/wire.ts';
 import { batchText } from '#ui/cluster/model/batch-text.ts';
 import type { Pass } from '#runtime/room/guard/guard.ts';
+import type { MessageRule } from '#runtime/room/guard/rule.ts';
 import type { Typed } from '#runtime/room/guard/sections.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
+import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
+import { allSchemasOf } from '../../runtime/room/guard/schemas.ts';
 import { committedIn } from '#ui/cluster/model/backed.ts';
 import type { RoomScreen } from '#app/room/room-screen.svelte.ts';
 
@@ -24,7 +27,7 @@ export function onTaken(session: RoomSession, taken: (from: MemberId, message: T
 }
 
 /** Tells a drawn message from those that the attacker's tab sends by itself. It begins with the row. */
-export function fingerprintOf({ type, body }: Typed): string {
+export function fingerprintOf({ type, body }: Pick<Typed, 'type' | 'body'>): string {
   let hash = 0;
   for (const byte of body) hash = (Math.imul(hash, 31) + byte) | 0;
   return `${type} ${hash}`;
@@ -80,6 +83,13 @@ export class Witness {
     const counts = [...(this.#taken.get(attacker) ?? [])];
     this.#taken.set(attacker, new Map());
     return counts;
+  }
+
+  /** The rows with a schema in this tab's table. */
+  rows(protocol: ProtocolName): [type: string, rule: MessageRule][] {
+    const { table } = this.#screen.session.guard;
+    const types = [...allSchemasOf(table, protocolNamed(protocol)).keys()];
+    return types.map((type) => [type, table.ruleOf(type)]);
   }
 
   refusedOf(attacker: MemberId): number {

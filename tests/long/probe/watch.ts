@@ -2,7 +2,8 @@
 import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 import type { RaftNote } from '#protocols/raft/events.ts';
 import type { TraceBatch } from '#runtime/host/trace-wire.ts';
-import type { RoomSession, SessionNews } from '#runtime/room/session.ts';
+import type { RoomSession } from '#runtime/room/session.ts';
+import type { SessionNews } from '#runtime/room/session-events.ts';
 import type { ProbedPage, ClockSample, Status } from './types.ts';
 
 /** Runs in the page. */

@@ -1,7 +1,7 @@
 /**
  * Keeps unique writes of this tab's client in flight. It uses the session's clock, which also works on a hidden page.
  */
-import type { SessionNews } from '#runtime/room/session.ts';
+import type { SessionNews } from '#runtime/room/session-events.ts';
 import type { Ack, ProbedPage, WriterOptions } from './types.ts';
 
 /** Runs in the page. */

@@ -13,7 +13,7 @@ export const rareStates = {
   'a page that is slow, not dead': ({ view }) =>
     view?.members.some(({ link }) => link?.deviceAnswers),
   'no line to the server': ({ view }) => view?.header.signaling.state === 'reconnecting',
-  'an abandoned room': ({ screen }) => screen?.session.gossip.attendance.isAbandoned,
+  'an abandoned room': ({ screen }) => screen?.session.attendance.isAbandoned,
   'no quorum on a screen': ({ view }) =>
     view?.header.phase === 'running' &&
     view.header.unheard === 0 &&

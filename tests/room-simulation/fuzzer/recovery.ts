@@ -275,8 +275,8 @@ export class Recovery {
 
   /** An order that keeps the room from serving. A deputy's order may arrive at any time. */
   #orderLeft(): string | null {
-    const { frozen, partition, split, conductor, printer } = this.#session?.charter ?? {};
-    const left = Object.entries({ frozen, partition, split, conductor, printer }).find(
+    const { frozen, partition, split, conductor, activities } = this.#session?.charter ?? {};
+    const left = Object.entries({ frozen, partition, split, conductor, ...activities }).find(
       ([, value]) => value,
     );
     return left ? `the charter still has ${left[0]}` : null;
@@ -301,7 +301,7 @@ export class Recovery {
     if (charter.partition) void orders.healAll();
     if (charter.split) void orders.callBack();
     if (charter.conductor) void lessons.lead.give({ type: 'leave' });
-    else if (charter.printer) void orders.closePrinter();
+    else void screen.runningActivity('room')?.set(() => null);
     if (view?.door?.entry !== 'open') void orders.setEntry('open');
     if (view?.people.isBlank) void orders.blankWall(false);
   }

@@ -24,7 +24,7 @@ test('[T1] a guest cannot throw the founder out, by an order or by a goodbye', (
     const linksOn = ({ view }: Person) =>
       view?.members.filter(({ link }) => link?.state === 'up').length;
     await expectOnScreens(room, room.people, linksOn, 2);
-    const real = await waitFor(room, 1_000, () => session.gossip.keeper.newest);
+    const real = await waitFor(room, 1_000, () => session.keeper.newest);
     void ordersOf(cleo).delegate(session.id);
     void ordersOf(cleo).remove(session.founder);
     const door = { ...real.order.door, removed: [session.founder] };
@@ -33,7 +33,7 @@ test('[T1] a guest cannot throw the founder out, by an order or by a goodbye', (
       { ...real.order, number: 999, door },
       { ...real.order, delegation },
     ]) {
-      session.gossip.tellAll({ type: 'charter', signed: { ...real, order } });
+      session.router.broadcast({ type: 'charter', signed: { ...real, order } });
     }
     const refusedOn = (person: Person) => sessionOf(person).guard.budgets.refused.get(session.id);
     await expectOnScreens(room, [ana, ben], refusedOn, 2);

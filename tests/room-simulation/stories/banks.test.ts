@@ -10,6 +10,7 @@ import {
   scenes,
   type SceneName,
 } from '#features/banks/device/game.ts';
+import { openBanks } from '#features/banks/ui/controller.ts';
 import PhonePanel from '#features/banks/ui/PhonePanel.svelte';
 import { sceneWords } from '#features/banks/ui/rounds.ts';
 import { presenceOf, transferSentence, troubleOf, type Offered } from '#features/banks/ui/view.ts';
@@ -34,8 +35,8 @@ import {
 const sceneMsMax = 25_000;
 const fourPhones = { people: people(5) };
 
-const tableOf = ({ screen }: Person) => present(screen?.banks.game);
-const banksOn = ({ screen }: Person) => screen?.banks.game?.view;
+const tableOf = ({ screen }: Person) => present(screen?.activities.banks.instance);
+const banksOn = ({ screen }: Person) => screen?.activities.banks.instance?.view;
 const sceneOn = (person: Person) => sceneIn(tableOf(person).view.game).name;
 const balancesOn = (one: Person) => banksOn(one)?.board.accounts.map(({ balance }) => balance);
 const protocolsOn = (one: Person) => banksOn(one)?.board.clusters.map((bank) => bank?.protocol);
@@ -68,13 +69,16 @@ const expectTransfer = (room: Classroom, payer: Person, words: string) =>
   expectText(room, () => transferOn(payer), words, sceneMsMax);
 
 /** Opens the banks at `scene`, and waits until both work. The second has `protocol`, and the first Raft. */
-async function openBanks(room: Classroom, scene: SceneName, protocol: Offered = 'raft') {
+async function startBanks(room: Classroom, scene: SceneName, protocol: Offered = 'raft') {
   const placeOf = ({ id }: { id: string }) =>
     room.people.findIndex((one) => sessionOf(one).id === id);
   const drawable = viewOf(room.founder).split.drawable.toSorted((a, b) => placeOf(a) - placeOf(b));
   const place = scenes.findIndex(({ name }) => name === scene);
   const game = atScene(firstGame, place, Array<boolean>(drawable.length).fill(true));
-  void room.orders.openBanks(drawable, { protocols: ['raft', protocol], game });
+  void openBanks(present(room.founder.screen).activities.banks, drawable, {
+    protocols: ['raft', protocol],
+    game,
+  });
   await expectOnScreens(room, [room.founder], protocolsOn, ['raft', protocol]);
   await waitFor(room, screensMsMax, () => banksOn(room.founder)?.board.audits.sum);
 }
@@ -102,7 +106,7 @@ async function phoneOf(room: Classroom, payer: Person) {
 describe('the rounds', () => {
   test('[SHS1] two groups become banks with their own protocols, and a payment crosses them', () =>
     inLobby(async (room, [wall, ben, cleo, dan, eva]) => {
-      await openBanks(room, 'sumQuestion', 'zab');
+      await startBanks(room, 'sumQuestion', 'zab');
       expect(banksOn(wall)?.names).toEqual(['Ben', 'Cleo', 'Dan', 'Eva']);
       const groups = [ben, cleo, dan, eva].map(({ view }) => view?.header.protocol);
       expect(groups).toEqual(['raft', 'zab', 'raft', 'zab']);
@@ -117,13 +121,18 @@ describe('the rounds', () => {
       expect(banksOn(wall)?.board.votes[0]).toEqual([1, 0, 0]);
 
       void room.orders.callBack();
-      await expectOnScreens(room, room.people, ({ screen }) => screen?.banks.order, null);
+      await expectOnScreens(
+        room,
+        room.people,
+        ({ screen }) => screen?.activities.banks.config,
+        null,
+      );
       await expectOnScreens(room, [wall], ({ view }) => view?.split.disabledBecause, null);
     }, fourPhones));
 
   test('a teller who decides alone and walks away blocks the next payer', () =>
     inLobby(async (room, [wall, , , dan]) => {
-      await openBanks(room, 'tellerAlone');
+      await startBanks(room, 'tellerAlone');
       pressForEverybody(wall);
       await expectCaption(room, wall, 'Held now: Ben and Cleo');
       await expectTransfer(room, dan, 'another transfer holds an account');
@@ -133,7 +142,7 @@ describe('the rounds', () => {
 
   test('[SHS7] without commit wait, the later payment gets the earlier timestamp', () =>
     inLobby(async (room, [wall]) => {
-      await openBanks(room, 'orderQuestion');
+      await startBanks(room, 'orderQuestion');
       await turn(room, wall, 'noWait');
       pressForEverybody(wall);
       await expectCaption(room, wall, 'Dan paid after Ben, but has a timestamp that is');
@@ -146,7 +155,7 @@ describe('people who come and go', () => {
   test('five people have accounts, and a latecomer only watches', () =>
     inLobby(
       async (room) => {
-        await openBanks(room, 'everybodyPays');
+        await startBanks(room, 'everybodyPays');
         const late = room.invite();
         await expectOnScreens(room, [late], sumsOn, [500, 500]);
         const names = ['Ben', 'Cleo', 'Dan', 'Eva', 'Finn'];
@@ -158,7 +167,7 @@ describe('people who come and go', () => {
   test('a remote leads the game, and connects the banks when the wall is gone', () =>
     inLobby(async (room, [wall, , , dan]) => {
       const remote = await pairRemote(room);
-      await openBanks(room, 'walkQuestion');
+      await startBanks(room, 'walkQuestion');
       await turn(room, wall, 'tellerAlone');
       await turn(room, remote, 'withRecord');
       wall.tab.close();
@@ -172,7 +181,7 @@ describe('people who come and go', () => {
 
   test('a bank waits for the tab with its bots', () =>
     inLobby(async (room, [, , cleo, dan]) => {
-      await openBanks(room, 'withRecord', 'pbft');
+      await startBanks(room, 'withRecord', 'pbft');
       const { address } = cleo.tab;
       cleo.tab.navigate(roomsAddress);
       await expectCaption(room, dan, 'Hill Bank does not answer. Cleo must come back');
@@ -186,7 +195,7 @@ if (isFullSize)
   describe('helpers', () => {
     test('[SHS4] the hub reloads, and a helper settles the transfer of a closed tab', () =>
       inLobby(async (room, [wall, , cleo, dan]) => {
-        await openBanks(room, 'free', 'zab');
+        await startBanks(room, 'free', 'zab');
         wall.tab.reload();
         await expectCaption(room, wall, 'No account is held');
         const press = await phoneOf(room, dan);
@@ -206,7 +215,7 @@ if (isFullSize)
 
     test('a reload ends a teller after both holds, and a helper in a bank with PBFT aborts its transfer', () =>
       inLobby(async (room, [wall, ben, cleo]) => {
-        await openBanks(room, 'withRecord', 'pbft');
+        await startBanks(room, 'withRecord', 'pbft');
         expect(tableOf(cleo).hasBots).toBe(true);
         (await phoneOf(room, ben))((phone) => phone.payOnCue());
         await expectTransfer(room, ben, 'Your teller has stopped');
@@ -217,7 +226,7 @@ if (isFullSize)
 
     test('[SH5] a bank that starts empty is noticed, also after a reload of the hub, and the step starts again', () =>
       inLobby(async (room, [wall, ben]) => {
-        await openBanks(room, 'withRecord');
+        await startBanks(room, 'withRecord');
         orderEpoch(ben, { state: 'empty' });
         await expectCaption(room, wall, 'River Bank has started empty');
         wall.tab.reload();

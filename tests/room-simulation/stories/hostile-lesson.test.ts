@@ -1,5 +1,6 @@
 /** A guest or a deputy with a console, during a lesson. */
 import { expect, test } from 'vitest';
+import { lessonChannelOf } from '#features/workshop/activity.ts';
 import { deadOrSlow } from '#features/workshop/lessons/content/basics/dead-or-slow.ts';
 import { twoAreLeft } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
 import { answerOf, questionOf } from '../../features/workshop/lessons/words.ts';
@@ -40,11 +41,12 @@ function listenForFaults(person: Person): ReadonlySet<string> {
 
 /** Sends an order that ends the lesson, and a vote that it has not sealed. */
 function forge(person: Person): void {
-  const { gossip, conductor } = sessionOf(person);
+  const { conductor } = sessionOf(person);
+  const channel = lessonChannelOf(sessionOf(person));
   const { progress } = present(slideOn(person));
   const workshop = { ...present(lessonsOf(person).workshop), run: null };
-  gossip.tellAll({ type: 'lesson', version: highestVersion, workshop, progress });
-  gossip.say(present(conductor), { type: 'lessonVote', sealed: 'ab'.repeat(136) });
+  channel.broadcast({ type: 'lesson', version: highestVersion, workshop, progress });
+  channel.send(present(conductor), { type: 'lessonVote', sealed: 'ab'.repeat(136) });
 }
 
 test('[T6] a console learns no secret role, and its forged orders and votes count for nothing', () =>
@@ -83,15 +85,15 @@ test('[T6] a console learns no secret role, and its forged orders and votes coun
 
 /** The tab stops conducting, and sends a false summary with the highest version. */
 function sendFalseSummary(person: Person): void {
-  const { gossip } = sessionOf(person);
+  const channel = lessonChannelOf(sessionOf(person));
   const lessons = lessonsOf(person);
   const record = { lesson: '', title: 'RUDE', verdict: '', results: [], polls: [] };
   const workshop = { ...present(lessons.workshop), run: null, past: [record] };
   const { progress } = present(lessons.view);
-  const tellAll = gossip.tellAll.bind(gossip);
+  const broadcast = channel.broadcast.bind(channel);
   lessons.close();
-  gossip.tellAll = (message) => void (message.type === 'lesson' || tellAll(message));
-  tellAll({ type: 'lesson', version: highestVersion, workshop, progress });
+  channel.broadcast = (message) => void (message.type === 'lesson' || broadcast(message));
+  broadcast({ type: 'lesson', version: highestVersion, workshop, progress });
 }
 
 test('[T1] a deputy leads instead of the founder, and nothing that it sent outlasts its withdrawal', () =>

@@ -1,5 +1,6 @@
 /** Lessons, the remote and the printer in a room with a hall. Ana's screen is the wall. */
 import { expect, test } from 'vitest';
+import { openPrinter } from '#features/printer/ui/controller.ts';
 import type { Agenda } from '#features/workshop/lessons/agenda.ts';
 import { whoseValueWins } from '#features/workshop/lessons/content/crashes/whose-value-wins.ts';
 import { present } from '../../setup/present.ts';
@@ -7,6 +8,7 @@ import type { Classroom } from '../classroom.ts';
 import { Person } from '../person.ts';
 import { beWall, give, goOn, lessonsOf, pairRemote, start } from './helpers/lessons.ts';
 import { guestOf, storeOn, viewOf } from './helpers/screen.ts';
+import { printerOf } from './helpers/printer.ts';
 import {
   expectOnScreens,
   expectWithin,
@@ -154,7 +156,7 @@ test('the hall sees the paper of the printer', () =>
   inLobby(async (room) => {
     await openHall(room);
     await startCluster(room);
-    void room.orders.openPrinter('lock');
+    void openPrinter(printerOf(room.founder), 'lock');
     const guest = await enterHall(room);
     const headlineOn = (one: Person) => one.guest?.state.cluster?.scene?.headline;
     await expectOnScreens(room, [guest], headlineOn, 'Nobody holds the printer. 0 pages, 0 mixed.');

@@ -1,5 +1,6 @@
 /** Lessons in a room: Ana's screen is the wall, and the others have phones. */
 import { describe, expect, test } from 'vitest';
+import { openPrinter } from '#features/printer/ui/controller.ts';
 import { bothSides } from '#features/workshop/lessons/content/basics/both-sides.ts';
 import { findTheLiar } from '#features/workshop/lessons/content/byzantine/find-the-liar.ts';
 import { twoAreLeft } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
@@ -38,6 +39,7 @@ import {
   waitForResult,
 } from './helpers/lessons.ts';
 import { seatOn } from './helpers/screen.ts';
+import { printerOf } from './helpers/printer.ts';
 import { expectOnScreens, inLobby, people, screensMsMax, waitFor } from './helpers/story.ts';
 
 const right = answerOf(twoAreLeft, 0, 'right');
@@ -336,11 +338,16 @@ if (isFullSize)
         await goOn(room, wall, 'Finish');
         await give(room, wall, { type: 'leave' });
         await expectOnScreens(room, room.people, (one) => lessonsOf(one).isOn, false);
-        expect(ben.screen?.printer.order).toBeNull();
-        void room.orders.openPrinter('lock');
-        const desk = await waitFor(room, screensMsMax, () => ben.screen?.printer.printing?.desk);
+        expect(ben.screen?.activities.printer.config).toBeNull();
+        void openPrinter(printerOf(room.founder), 'lock');
+        const desk = await waitFor(
+          room,
+          screensMsMax,
+          () => ben.screen?.activities.printer.instance?.desk,
+        );
         desk.perform({ type: 'print' });
-        const linesOn = ({ screen }: Person) => screen?.printer.printing?.board?.paper.lines.length;
+        const linesOn = ({ screen }: Person) =>
+          screen?.activities.printer.instance?.board?.paper.lines.length;
         await expectOnScreens(room, [wall], linesOn, 5);
       }, onePhone));
   });

@@ -45,7 +45,7 @@ test('[T6] all screens show names with invisible joiners, and no guest can take 
   inLobby(async (room) => {
     for (const name of joinedNames) await admit(room, name);
     const theft = { type: 'member', name: 'Ana', wantsSeat: true, linkedWith: [] };
-    sessionOf(present(room.people.at(-1))).gossip.tellAll(theft as never);
+    sessionOf(present(room.people.at(-1))).router.broadcast(theft as never);
     await room.pass(500);
     void room.orders.start();
     const seatsOn = ({ view }: Person) => view?.seats.map(({ name }) => name);

@@ -2,6 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import type { WatchEvent } from '#protocols/shared/programs/watch.ts';
 import type { PrinterGuard } from '#features/printer/device/messages.ts';
+import { printerActivity } from '#features/printer/activity.ts';
+import { openPrinter } from '#features/printer/ui/controller.ts';
 import { roomView } from '#features/printer/ui/room-view.ts';
 import { deskSentences, ignoredSentence, paperSentence } from '#features/printer/ui/view.ts';
 import { present } from '../../setup/present.ts';
@@ -9,6 +11,7 @@ import { isFullSize, size } from '../../setup/size.ts';
 import type { Classroom } from '../classroom.ts';
 import type { Person } from '../person.ts';
 import { nextEpoch, perform } from './helpers/actions.ts';
+import { printerOf } from './helpers/printer.ts';
 import { sessionOf } from './helpers/screen.ts';
 import {
   expectOnScreens,
@@ -22,8 +25,8 @@ import {
 /** Time for a lease to end, and for the next page. */
 const takeOverMsMax = 30_000;
 
-const printerOn = (person: Person) => roomView(sessionOf(person), present(person.screen).printer);
-const deskOf = ({ screen }: Person) => present(screen?.printer.printing?.desk);
+const printerOn = (person: Person) => roomView(printerOf(person));
+const deskOf = ({ screen }: Person) => present(screen?.activities.printer.instance?.desk);
 const paperOn = (person: Person) => (person.screen ? paperSentence(printerOn(person).board) : '');
 const print = (person: Person): void => deskOf(person).perform({ type: 'print' });
 
@@ -54,8 +57,8 @@ function hereOn(person: Person): string[] {
   return board.here.map(all.nameOf).sort();
 }
 
-async function openPrinter(room: Classroom, guard: PrinterGuard): Promise<void> {
-  void room.orders.openPrinter(guard);
+async function startPrinter(room: Classroom, guard: PrinterGuard): Promise<void> {
+  void openPrinter(printerOf(room.founder), guard);
   await expectOnScreens(room, room.people, (one) => hereOn(one).length, room.people.length);
 }
 
@@ -86,17 +89,22 @@ test.each(size({ quick: clusters.slice(0, 1), full: [...clusters] }))(
   (protocol, count) =>
     inRoom(
       async (room, [ana, ben, cleo]) => {
-        await openPrinter(room, 'lock');
+        await startPrinter(room, 'lock');
         await oversleep(room, ben, cleo);
         await expectOnScreens(room, room.people, paperOn, '2 pages, 1 mixed.');
         expect(lastPageOn(ana)).toEqual([...pageOf(cleo, 2), 'Ben 3, ticket 1, mixed']);
 
-        void room.orders.switchPrinter({ guard: 'fencing' });
-        await expectOnScreens(room, [ben], (one) => one.screen?.printer.order?.guard, 'fencing');
+        void printerOf(room.founder).set((order) => order && { ...order, guard: 'fencing' });
+        await expectOnScreens(
+          room,
+          [ben],
+          (one) => one.screen?.activities.printer.config?.guard,
+          'fencing',
+        );
         await oversleep(room, ben, cleo);
         await expectOnScreens(room, room.people, paperOn, '4 pages, 1 mixed, 1 line refused.');
         expect(lastPageOn(cleo)).toEqual([...pageOf(cleo, 4), 'Ben 3, ticket 3, refused']);
-        void room.orders.closePrinter();
+        void printerOf(room.founder).set(() => null);
         await expectOnScreens(room, room.people, (one) => printerOn(one).desk, null);
       },
       { protocol, people: people(count) },
@@ -113,7 +121,7 @@ test('[LK7, LK11] tickets and watches go on in an epoch that carries its data, a
       await expectOnScreens(room, [ana], lastPageOn, pageOf(ben, ticket));
       await expectOnScreens(room, [cleo], watchedLock, `free ${ticket}`);
     };
-    await openPrinter(room, 'fencing');
+    await startPrinter(room, 'fencing');
     await expectTicket(1);
     await nextEpoch(room, { protocol: 'zab' });
     await expectTicket(2);
@@ -124,10 +132,12 @@ test('[LK7, LK11] tickets and watches go on in an epoch that carries its data, a
 
 test('[LK13] a console sends a huge token: the room sees who it was, and prints on', () =>
   inRoom(async (room, [ana, ben, cleo]) => {
-    await openPrinter(room, 'fencing');
-    const { tab, id } = present(cleo.screen?.printer.order);
+    await startPrinter(room, 'fencing');
+    const { tab, id } = present(cleo.screen?.activities.printer.config);
     const slip = { epoch: 1, believes: true, lines: [{ serial: 1, number: 1, token: 10 ** 12 }] };
-    sessionOf(cleo).gossip.say(tab, { type: 'printerSlip', printer: id, slip });
+    sessionOf(cleo)
+      .router.channel(printerActivity)
+      .send(tab, { type: 'printerSlip', printer: id, slip });
     const alertOn = (one: Person) => ignoredSentence(printerOn(one).board, printerOn(one).people);
     expect(await waitFor(room, screensMsMax, () => alertOn(ben))).toMatch(
       /^Cleo sent ticket 1000000000000/,
@@ -155,7 +165,7 @@ describe('a phone that is locked while it prints', () => {
     '[LKS3] it loses lock and session, and with %s its late line is %s',
     (guard, fate, paper) =>
       inRoom(async (room, [ana, ben, cleo]) => {
-        await openPrinter(room, guard);
+        await startPrinter(room, guard);
         await lockDuringPage(room, cleo, ben);
         await expectOnScreens(room, [ana], hereOn, ['Ana', 'Ben']);
         cleo.device.wake();
@@ -172,9 +182,13 @@ describe('a phone that is locked while it prints', () => {
   test('without a seat it has no watch, its late line mixes a page, and the paper outlasts a reload', () =>
     inRoom(
       async (room, [ana, ben]) => {
-        await openPrinter(room, 'lock');
+        await startPrinter(room, 'lock');
         const cleo = room.invite();
-        const desk = await waitFor(room, screensMsMax, () => cleo.screen?.printer.printing?.desk);
+        const desk = await waitFor(
+          room,
+          screensMsMax,
+          () => cleo.screen?.activities.printer.instance?.desk,
+        );
         expect(desk.view.watch).toBeNull();
         await lockDuringPage(room, cleo, ben);
         cleo.device.wake();
@@ -255,7 +269,7 @@ if (isFullSize)
     ({ protocol, seats, count, characters }) =>
       inRoom(
         async (room, [, ben, cleo]) => {
-          await openPrinter(room, 'lock');
+          await startPrinter(room, 'lock');
           const all = listen(ben);
           const crashed = listen(cleo);
           const newest = (events: readonly WatchEvent[]) => present(events.at(-1)).index;

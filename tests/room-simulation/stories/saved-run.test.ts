@@ -67,7 +67,7 @@ test('[T4] a false answer to Save this run counts against its sender', () =>
     // Cleo answers with her true head, and then speaks for Ben.
     const bytes = new Uint8Array(gzipSync(textOf(await headOf(cleo)) + textOf(await headOf(ben))));
     const answer = { first: 0, total: bytes.length, bytes };
-    vi.spyOn(sessionOf(cleo).gossip.recordings.lives, 'read').mockResolvedValue(answer);
+    vi.spyOn(sessionOf(cleo).recordings.lives, 'read').mockResolvedValue(answer);
 
     const { file, missing } = await saveRun(room, ana);
     expect(missing.map(missingWords)).toEqual([

@@ -50,6 +50,7 @@ function keeperOf(keys: Keys, { get, put, adopted }: Hooks = {}): CharterKeeper 
     code,
     founder: ana.id,
     clock,
+    activities: [],
     heard: () => undefined,
     adopted: adopted ?? (() => undefined),
   });
@@ -265,7 +266,7 @@ test('a stored charter of an older version is left unread, and the founder begin
   await keeper.load();
   expect(keeper.newest).toBeNull();
   await keeper.order(() => ({}));
-  expect(keeper.newest?.charter).toMatchObject({ version: 7, genesis: null });
+  expect(keeper.newest?.charter).toMatchObject({ version: 8, genesis: null });
 });
 
 test('an order is not lost if the next one arrives while the disk still writes it', async () => {

@@ -45,6 +45,7 @@ async function enter(keys: Keys, name: string): Promise<Member> {
     patience: clock,
     code,
     founder: founder.id,
+    activities: [],
     wantsSeat: true,
     cameBackWiped: false,
     pace: () => null,
@@ -100,7 +101,7 @@ afterEach(() => {
 
 test('[T2] a removed member gets the signed order, then loses its links, and gets no new ones', async () => {
   const { id, options } = eve.session;
-  await ana.session.gossip.keeper.orderDoor((door) => ({ ...door, removed: [id] }));
+  await ana.session.keeper.orderDoor((door) => ({ ...door, removed: [id] }));
   await allFollowAna(ben, eve);
   await pass(lastWordMs);
   await until('its links are gone', () => linksOf(eve).length === 0);
@@ -111,7 +112,7 @@ test('[T2] a removed member gets the signed order, then loses its links, and get
 
 test('[T2] a lock holds on the links: a spare key stays out, and a member on the list comes back', async () => {
   const admitted = [ben.session.id, eve.session.id];
-  await ana.session.gossip.keeper.orderDoor((door) => ({ ...door, entry: 'locked', admitted }));
+  await ana.session.keeper.orderDoor((door) => ({ ...door, entry: 'locked', admitted }));
   await allFollowAna(ben, eve);
   const { id, options } = eve.session;
   eve.session.leave('it left the room');
@@ -127,13 +128,13 @@ test('[T1] a guest who claims to be the founder gets nothing, also from a tab th
   const cleo = await enter(newKeys(), 'Cleo');
   const mallory = await enter(keys, 'Mallory');
   await until('they are linked', () => linksOf(mallory).includes(cleo.session.id));
-  mallory.session.gossip.tellAll({ type: 'charter', signed: await firstOrder(code, {}, keys) });
+  mallory.session.router.broadcast({ type: 'charter', signed: await firstOrder(code, {}, keys) });
   await until('it is refused', () => cleo.session.guard.budgets.refused.has(keys.id));
   expect([cleo.session.charter, cleo.session.facilitators]).toEqual([null, [founder.id]]);
 });
 
 test('[T1] without the founder a freeze ends, whatever a guest reports, and then all is as before', async () => {
-  await ana.session.gossip.keeper.order(() => ({ frozen: 1 }));
+  await ana.session.keeper.order(() => ({ frozen: 1 }));
   await allFollowAna(ben, eve);
   await until('it is frozen', () => ben.session.freeze.frozen);
   ana.session.leave('it left the room');
@@ -143,8 +144,8 @@ test('[T1] without the founder a freeze ends, whatever a guest reports, and then
     wantsSeat: true,
     linkedWith: [founder.id],
   } satisfies RoomMessage;
-  eve.session.gossip.introduce = () => eve.session.gossip.tellAll(lie);
-  eve.session.gossip.introduce();
+  eve.session.presence.introduce = () => eve.session.router.broadcast(lie);
+  eve.session.presence.introduce();
   await pass(abandonedAfterMs + 2_000);
   expect(ben.session.freeze.frozen).toBe(false);
   expect(ben.session.facilitators).toEqual([founder.id]);
@@ -163,7 +164,7 @@ test('[T5] a flood at one guest closes that link for a minute, also after a relo
   mallory.mesh.send(ben.session.id, Array<typeof junk>(100).fill(junk));
   await until('Ben closes the link', () => !linksOf(ben).includes(keys.id));
   await pass(1_000);
-  const { overspenders } = ana.session.gossip;
+  const { overspenders } = ana.session;
   await until('Ana is told', () => overspenders.reportersOf(keys.id).length > 0);
   expect(overspenders.reportersOf(keys.id)).toEqual([ben.session.id]);
   expect(linksOf(ana)).toContain(keys.id);
@@ -179,7 +180,7 @@ test('[T5] a flood at one guest closes that link for a minute, also after a relo
 
 test('[T5] reports with numbers that a liar has driven beyond their bounds mute nobody', async () => {
   const end = { cluster: '0'.repeat(16), index: 2 ** 53, state: '0'.repeat(64) };
-  for (let i = 0; i < 30; i++) eve.session.gossip.say(ben.session.id, { type: 'ended', ...end });
+  for (let i = 0; i < 30; i++) eve.session.router.send(ben.session.id, { type: 'ended', ...end });
   const { budgets } = ben.session.guard;
   await until('all are refused', () => budgets.refused.get(eve.session.id) === 30);
   expect(budgets.isMuted(eve.session.id)).toBe(false);

@@ -8,7 +8,7 @@ import type { Moderate } from '#runtime/room/moderation/orders.ts';
 export class ModeratedRoom {
   charter = firstCharter('ABCDEF');
   door = { removed: [] as readonly MemberId[] };
-  readonly gossip = { members: new Members() };
+  readonly members = new Members();
   readonly moderation: Moderation = new Moderation(this);
 
   /** @param typed the names of those who are here, by id */
@@ -17,7 +17,7 @@ export class ModeratedRoom {
   }
 
   arrive(id: MemberId, name: string): void {
-    this.gossip.members.note(id, { name, present: true });
+    this.members.note(id, { name, present: true });
   }
 
   order(change: Moderate): void {

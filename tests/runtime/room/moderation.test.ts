@@ -14,7 +14,7 @@ const eve = r(2);
 describe('a name is bound to its key', () => {
   test('[T6] a member who comes back with another name keeps the first', () => {
     const room = new ModeratedRoom({ [eve]: 'Eve' });
-    room.gossip.members.note(eve, { present: false });
+    room.members.note(eve, { present: false });
     room.arrive(eve, 'RUDE');
     expect(room.moderation.nameOf(eve)).toBe('Eve');
   });
@@ -31,7 +31,7 @@ describe('a name is bound to its key', () => {
 
   test('[T6] a person gets the name back from a guest who took it meanwhile', () => {
     const room = new ModeratedRoom({ [ben]: 'Ben' });
-    room.gossip.members.note(ben, { present: false });
+    room.members.note(ben, { present: false });
     room.arrive(eve, 'Ben');
     // So far it may be Ben himself, after a wiped disk.
     expect(room.namesOf(ben, eve)).toEqual(['Ben', 'Ben']);

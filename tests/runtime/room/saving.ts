@@ -64,7 +64,8 @@ export class SavingRoom {
       isFacilitator,
       options: { code: genesis.room, clock },
       moderation: { names },
-      gossip: { recordings, members },
+      recordings,
+      members,
       run: { genesis, setting: { voters: ids }, membership: { members: ids } },
     } as unknown as RoomSession;
     const { signal } = new AbortController();

@@ -15,11 +15,13 @@
   import RemoteButton from '#features/workshop/ui/remote/RemoteButton.svelte';
   import RoomNotes from '#ui/cluster/status/RoomNotes.svelte';
   import RoomSheets, { type OpenSheet } from '#ui/screens/room/RoomSheets.svelte';
+  import ActivityScreen from '#ui/screens/room/ActivityScreen.svelte';
+  import StartButtons from '#ui/screens/room/StartButtons.svelte';
   import YouLead from '#ui/screens/room/YouLead.svelte';
   import WallStage from '#ui/cluster/wall/WallStage.svelte';
   import Wall from '#ui/screens/room/Wall.svelte';
 
-  /** A room without its many controls: the lesson that it plays, or the view for a wall. */
+  /** A room without its many controls: the lesson or the activity that it plays, or the view for a wall. */
   interface Props {
     readonly screen: RoomScreen;
     readonly view: RoomView;
@@ -31,7 +33,8 @@
     readonly onControls: (() => void) | null;
   }
   const { screen, view, actions, isWall, isProjected, onControls }: Props = $props();
-  const { lessons, lookBack, printer, session } = $derived(screen);
+  const { lessons, lookBack, activities } = $derived(screen);
+  const activity = $derived(screen.runningActivity('room'));
   const { header } = $derived(view);
   const {
     workshop,
@@ -78,16 +81,12 @@
 
 {#snippet notes()}<RoomNotes {header} {actions} />{/snippet}
 
-{#snippet notLoaded()}
-  <p role="alert">The printer did not load. Check your network, and reload.</p>
-{/snippet}
-
 {#snippet live()}
   {#if lesson?.look === 'paper' || lesson?.look === 'sessions'}
     {@const only = lesson.look}
     {#await import('#features/printer/ui/RoomLessonPicture.svelte') then { default: Picture }}
-      <Picture {session} {printer} {only} {isWall} />
-    {:catch}{@render notLoaded()}{/await}
+      <Picture controller={activities.printer} {only} {isWall} />
+    {:catch}<p role="alert">{activities.printer.failureText}</p>{/await}
   {:else if isWall}
     <WallStage
       {picture}
@@ -120,10 +119,8 @@
   {#if conducting}
     <FreezeButton isFrozen={header.frozen} onFreeze={actions.freeze} />
     <LessonPicker {lessons} members={view.members} quiet />
-    {#if isWall && !lessons.isOn && !printer.order}
-      <button class="quiet" type="button" onclick={() => actions.openPrinter('lock')}>
-        Printer
-      </button>
+    {#if isWall && !lessons.isOn}
+      <StartButtons controllers={activities.all} {view} place="wall" />
     {/if}
     <ResultsButton session={screen.session} {lessons} />
     {#if lesson && !isProjected}<NotesButton {lessons} />{/if}
@@ -140,10 +137,12 @@
   {/if}
 {/snippet}
 
-{#if !lessons.isOn && printer.order}
-  {#await import('#features/printer/ui/PrinterRoom.svelte') then { default: PrinterRoom }}
-    <PrinterRoom {session} {printer} orders={actions} {isWall} {corner} {notes} tools={foot} />
-  {:catch}{@render notLoaded()}{/await}
+{#if !lessons.isOn && activity}
+  <ActivityScreen
+    controller={activity}
+    {onControls}
+    frame={{ isWall, corner, notes, tools: foot }}
+  />
 {:else if !lessons.isOn}
   <Wall {view} {corner} {notes} {foot}>{@render live()}</Wall>
 {:else if lesson && workshop}

@@ -9,7 +9,8 @@ import type { LinkFault } from '#runtime/controls/link-fault.ts';
 import { replicaViewIn } from '#ui/panels/controls/buttons.ts';
 import type { Visit } from '#runtime/room/entry/room-entry.ts';
 import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
-import type { RoomSession, SessionNews } from '#runtime/room/session.ts';
+import type { RoomSession } from '#runtime/room/session.ts';
+import type { SessionNews } from '#runtime/room/session-events.ts';
 import { ownReplica } from '#runtime/room/witnesses.ts';
 import { RequestLines } from '#ui/cluster/model/story/asked.ts';
 import { botsOf } from '#ui/panels/bots/bots.ts';
@@ -26,9 +27,9 @@ import { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
 import { Measured } from '#ui/cluster/measure/measured.ts';
 import { type Orders, ordersOf } from '#ui/panels/facilitator/orders.ts';
 import { peopleOf } from '#ui/panels/people/people.ts';
-import { isBankingMessage } from '#features/banks/device/messages.ts';
-import { BanksSlot } from '#features/banks/ui/slot.svelte.ts';
-import { PrintingSlot } from '#features/printer/ui/slot.svelte.ts';
+import type { Activity } from '#runtime/room/activity.ts';
+import type { ActivityController } from '#ui/screens/room/activity.svelte.ts';
+import { openControllers, type ActivityControllers } from './activities.ts';
 import { leadershipIn } from '#ui/panels/controls/leadership.ts';
 import { seatsOf } from '#ui/screens/room/picture.ts';
 import { whyNotStart } from '#ui/panels/epoch/choice.ts';
@@ -76,8 +77,7 @@ export class RoomScreen {
   /** The facilitator's buttons. */
   readonly orders: Orders;
   readonly lessons: RoomLessons;
-  readonly printer: PrintingSlot;
-  readonly banks: BanksSlot;
+  readonly activities: ActivityControllers;
   readonly #visit: Visit;
   readonly #inviteUrl: string;
   readonly #platform: MemberPlatform;
@@ -103,7 +103,7 @@ export class RoomScreen {
     this.#inviteUrl = inviteUrl;
     this.lookBack = new LookBack({
       run: () => this.shown(this.#history.run),
-      tell: (order) => this.session.gossip.tellAll(order),
+      tell: (order) => this.session.router.broadcast(order),
       pageClock: this.#platform.clock,
     });
     const { moderation } = this.session;
@@ -127,15 +127,14 @@ export class RoomScreen {
       () => !this.#isCalm(this.#picture()),
       idleMs,
     );
-    this.printer = new PrintingSlot(this.session);
-    this.banks = new BanksSlot(visit, this.orders);
+    this.activities = openControllers(visit, this.orders);
     this.lessons = new RoomLessons(visit, this, (id) => isolated(moderation.nameOf(id)));
     if (this.session.run) this.#begin(this.session.run);
     this.session.reporter.forget();
     this.#stop.push(
       showInHall(visit, () => ({
         ...this.#filter()(this.#picture()),
-        printer: this.printer.hallScene,
+        activityScene: this.runningActivity('room')?.instance?.hallScene?.() ?? null,
         people: this.named,
       })),
     );
@@ -147,8 +146,13 @@ export class RoomScreen {
     this.#redraw.close();
     this.lookBack.close();
     this.lessons.close();
-    this.printer.close();
-    this.banks.close();
+    for (const controller of this.activities.all) controller.close();
+  }
+
+  /** The first activity of this scope that runs. One of groups covers the lessons, and lessons cover one of the room. */
+  runningActivity(scope: Activity['scope']): ActivityController | null {
+    const { all } = this.activities;
+    return all.find(({ ui, config }) => ui.activity.scope === scope && config !== null) ?? null;
   }
 
   show(shown: boolean): void {
@@ -191,7 +195,6 @@ export class RoomScreen {
   }
 
   #onSessionNews(news: SessionNews): void {
-    if (isBankingMessage(news)) return;
     switch (news.type) {
       case 'steps':
       case 'machine':
@@ -244,11 +247,6 @@ export class RoomScreen {
       case 'link':
         this.#eventWriter.link(news.status);
         break;
-      case 'lesson':
-      case 'lessonReport':
-      case 'lessonDesk':
-      case 'printerSlip':
-      case 'printerBoard':
       case 'watched':
         return;
     }

@@ -14,18 +14,19 @@
     readonly onBack: () => void;
   }
   const { screen, screens, toWall, onBack }: Props = $props();
-  const { lessons, printer, banks } = $derived(screen);
+  const { lessons } = $derived(screen);
+  const activity = $derived(
+    screen.runningActivity('groups') ?? (lessons.isOn ? null : screen.runningActivity('room')),
+  );
 </script>
 
-{#if lessons.isOn || banks.order || printer.order || toWall || (screens && screens.all.length > 1)}
+{#if lessons.isOn || activity || toWall || (screens && screens.all.length > 1)}
   <nav class="toolbar wrap" aria-label="Other screens">
-    {#if banks.order}
-      <button class="primary" type="button" onclick={onBack}>Back to the banks</button>
+    {#if activity}
+      <button class="primary" type="button" onclick={onBack}>Back to {activity.ui.noun}</button>
     {:else if lessons.isOn}
       <button class="primary" type="button" onclick={onBack}>Back to the lesson</button>
       <p class="small">{lessons.view?.caption}</p>
-    {:else if printer.order}
-      <button class="primary" type="button" onclick={onBack}>Back to the printer</button>
     {:else}{@render toWall?.()}{/if}
     {#if screens}<TabMembers {screens} />{/if}
   </nav>

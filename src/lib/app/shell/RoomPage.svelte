@@ -2,7 +2,7 @@
   import { onMount, untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { defaultProtocol } from '#protocols/registry.ts';
-  import type { RoomActions } from '#ui/screens/room/view.ts';
+  import type { RoomActions, RoomView } from '#ui/screens/room/view.ts';
   import type { LobbyActions } from '#ui/screens/lobby/view.ts';
   import type { MoveActions } from '#ui/cluster/status/facilitation.ts';
   import { setShown } from '#ui/cluster/model/foreign/context.ts';
@@ -35,8 +35,8 @@
   import Room from '#ui/screens/room/Room.svelte';
   import { roomHash } from '#ui/base/addresses/addresses.ts';
   import { getApp } from './context.ts';
-  import BanksButton from '#features/banks/ui/BanksButton.svelte';
-  import BanksScreen from '#features/banks/ui/BanksScreen.svelte';
+  import ActivityScreen from '#ui/screens/room/ActivityScreen.svelte';
+  import StartButtons from '#ui/screens/room/StartButtons.svelte';
   import FilePanels from './FilePanels.svelte';
   import OtherScreens from './OtherScreens.svelte';
   import { saveRun, saveTranscript } from '#ui/screens/saved-run/export.ts';
@@ -62,7 +62,9 @@
   setShown(() => screen.shown);
   setPeople(() => screen.named);
   setLookBack(() => screen.lookBack);
-  const { lessons, printer, banks } = $derived(screen);
+  const { lessons } = $derived(screen);
+  const groupActivity = $derived(screen.runningActivity('groups'));
+  const roomActivity = $derived(screen.runningActivity('room'));
   const { lead } = $derived(lessons);
   $effect(() => {
     screen.session.controls.onWipe = onWipe;
@@ -103,16 +105,6 @@
     else tabNotes.drop(wallNote);
   }
 
-  function openPrinter() {
-    controls = false;
-    void screen.orders.openPrinter('lock');
-  }
-
-  const openBanks: RoomActions['openBanks'] = (owners, plan) => {
-    controls = false;
-    return screen.orders.openBanks(owners, plan);
-  };
-
   const isFacilitator = $derived(view?.header.facilitator ?? false);
   /** A facilitator's laptop may be at the projector, whatever it shows. */
   const large = new MediaQuery(media['not-phone']);
@@ -123,7 +115,7 @@
       (isWall || ((seatless || isFacilitator) && large.current)),
     ),
   );
-  const shownGame = $derived(controls ? null : banks.game);
+  const shownGame = $derived(controls ? null : (groupActivity?.instance ?? null));
   const isRunning = $derived(view?.header.phase === 'running');
   // The start ends the settings of the lobby.
   $effect(() => {
@@ -151,7 +143,7 @@
   const move: MoveActions = {
     openNewRoom: () => void app.openNewRoom(),
     acceptInvitation: (invitation) => void app.acceptInvitation(invitation),
-    declineInvitation: (from) => screen.session.gossip.invitations.decline(from),
+    declineInvitation: (from) => screen.session.invitations.decline(from),
   };
 
   const room: RoomActions = $derived({
@@ -188,6 +180,15 @@
   </button>
 {/snippet}
 
+{#snippet startButtons(view: RoomView, place: 'lobby' | 'controls')}
+  <StartButtons
+    controllers={screen.activities.all}
+    {view}
+    {place}
+    onStart={() => (controls = false)}
+  />
+{/snippet}
+
 {#snippet files()}
   {#if view?.header.protocol === 'own'}<FilePanels {screen} {view} />{/if}
 {/snippet}
@@ -197,10 +198,10 @@
   <Title
     title="{view.members.find(({ mine }) => mine)?.name ?? 'You'} in room {view.header.code}"
   />
-  {#if banks.order && controls && !isRunning}
+  {#if groupActivity && controls && !isRunning}
     <OtherScreens {screen} screens={null} toWall={null} onBack={() => (controls = false)} />
   {/if}
-  {#if lead.isRemote && (!banks.order || controls)}
+  {#if lead.isRemote && (!groupActivity || controls)}
     <RemoteScreen
       {screen}
       header={view.header}
@@ -211,9 +212,9 @@
     />
   {:else if isBlank}
     <BlankWall onShow={isFacilitator ? () => screen.orders.blankWall(false) : null} />
-  {:else if banks.order && !controls}
-    <BanksScreen {banks} onControls={() => (controls = true)} onEnd={room.callBack} />
-  {:else if isHidden || (!controls && (lessons.isOn || ((isWall || printer.order) && isRunning)))}
+  {:else if groupActivity && !controls}
+    <ActivityScreen controller={groupActivity} onControls={() => (controls = true)} />
+  {:else if isHidden || (!controls && (lessons.isOn || ((isWall || roomActivity) && isRunning)))}
     <RoomSlide
       {screen}
       {view}
@@ -228,9 +229,7 @@
         {#if !lessons.isOn}
           {#if lessons.conducting}<LessonPicker {lessons} members={view.members} />{/if}
           <ResultsButton session={screen.session} {lessons} />
-          {#if !printer.order}
-            <button type="button" onclick={openPrinter}><Icon name="printer" />Printer</button>
-          {/if}
+          {@render startButtons(view, 'controls')}
           {@render toWall()}
         {/if}
       {/snippet}
@@ -277,7 +276,7 @@
       {files}
     >
       <LessonPicker {lessons} members={view.members} />
-      {#if !view.header.group}<BanksButton split={view.split} onOpen={openBanks} />{/if}
+      {@render startButtons(view, 'lobby')}
       <RemoteButton header={view.header} actions={room} {lead} quiet={false} />
       {#if isScreen && large.current}{@render toWall()}{/if}
     </Lobby>
@@ -288,7 +287,7 @@
       isOn={shownGame !== null || lessons.isOn || lead.desk?.wait === null}
       isWall={isProjected || (shownGame !== null && large.current)}
       {isBlank}
-      onTurn={(type) => (shownGame ? shownGame.turn(type) : void lead.give({ type }))}
+      onTurn={(type) => (shownGame ? shownGame.turn?.(type) : void lead.give({ type }))}
       onBlank={room.blankWall}
     />
   {/if}

@@ -254,7 +254,7 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
       this.place = { at: 'entering' };
       this.#link = invitation;
       const seat = await seatNamed(this.platform, invitation.code, session.options.seat.name);
-      await this.#sit(seat, session.gossip.wantsSeat ? 'as usual' : 'to watch');
+      await this.#sit(seat, session.presence.wantsSeat ? 'as usual' : 'to watch');
     });
   }
 

@@ -17,8 +17,8 @@ export class FormerRoom {
 
   /** Invites everybody to the room of `visit`, and then leaves. */
   inviteTo({ code, session: { founder } }: Visit): void {
-    const { gossip, options } = this.#visit.session;
-    gossip.tellAll({ type: 'invitation', code, founder });
+    const { router, options } = this.#visit.session;
+    router.broadcast({ type: 'invitation', code, founder });
     options.platform.clock.setTimeout(() => this.leave('it went to another room'), invitingMs);
   }
 

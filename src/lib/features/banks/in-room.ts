@@ -1,22 +1,20 @@
 /** One tab's part in two banks: the hub, a phone, or only a screen. `features/banks/simulation` does the same alone. */
 import * as v from 'valibot';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { banksActivity } from './activity.ts';
 import { bankRules } from './program/rules.ts';
 import { bankOf } from './program/texts.ts';
 import { openingBoard } from './device/board.ts';
 import { silentMs, lookMs, type BankingDevice } from './device/device.ts';
 import { Hub, type HubDisk } from './device/hub.ts';
-import {
-  isBankingMessage,
-  type BankingMessage,
-  type BanksOrder,
-  type Board,
-} from './device/messages.ts';
+import { type BankingMessage, type BanksOrder, type Board } from './device/messages.ts';
 import { Phone, type PhoneDevice } from './device/phone.ts';
 import type { TimerHandle } from '#runtime/tab/clock.ts';
 import type { Visit } from '#runtime/room/entry/room-entry.ts';
 import { runProgram } from '#runtime/room/programs.ts';
-import type { RoomSession, SessionNews } from '#runtime/room/session.ts';
+import type { ActivityChannel } from '#runtime/room/router.ts';
+import type { RoomSession } from '#runtime/room/session.ts';
+import type { SessionNews } from '#runtime/room/session-events.ts';
 import type { Notes } from '#runtime/platform/platform.ts';
 
 const noteSchema = v.pipe(
@@ -51,6 +49,7 @@ export class RoomBanking {
   readonly #home: RoomSession;
   /** In a group, the session of its room; otherwise {@link #home}. */
   readonly #session: RoomSession;
+  readonly #channel: ActivityChannel<BankingMessage>;
   readonly #changed: () => void;
   readonly #stop: readonly (() => void)[];
   #order: BanksOrder;
@@ -63,6 +62,7 @@ export class RoomBanking {
   constructor({ session, home, group }: Visit, order: BanksOrder, changed: () => void) {
     this.#session = session;
     this.#home = home?.session ?? session;
+    this.#channel = this.#home.router.channel(banksActivity);
     this.#order = order;
     this.#changed = changed;
     this.board = openingBoard(order.people.length);
@@ -72,9 +72,7 @@ export class RoomBanking {
     if (order.tab === session.id) this.#hub = this.#openHub();
     else if (self >= 0 && group?.number === bankOf(self) + 1) this.phone = this.#openPhone(self);
     this.#stop = [
-      this.#home.listen((news) => {
-        if ('from' in news && isBankingMessage(news)) this.#onMessage(news.from as MemberId, news);
-      }),
+      this.#channel.listen((from, message) => this.#onMessage(from, message)),
       session.listen((news) => this.#watchLeader(news)),
     ];
     this.#timer = clock.setTimeout(() => this.#tick(), 0);
@@ -140,7 +138,7 @@ export class RoomBanking {
 
   /** The time of day is read once, so that the room's time goes on after a reload, and does not jump otherwise. */
   #openHub(): Hub {
-    const { gossip, options, id } = this.#home;
+    const { options, id } = this.#home;
     const { startedAt, people, game } = this.#order;
     const differenceMs = options.clock.wallClock() - startedAt - options.clock.now();
     return new Hub(
@@ -148,9 +146,9 @@ export class RoomBanking {
         ...this.#device(),
         now: () => options.clock.now() + differenceMs,
         disk: diskOf(options.platform.tabNotes, this.#order),
-        say: (account, message) => gossip.say(people[account] as MemberId, message),
+        say: (account, message) => this.#channel.send(people[account] as MemberId, message),
         tellAll: (message) => {
-          gossip.tellAll(message);
+          this.#channel.broadcast(message);
           this.#onMessage(id, message);
         },
       },
@@ -160,7 +158,7 @@ export class RoomBanking {
 
   #openPhone(self: number): Phone {
     const { tab, game } = this.#order;
-    const say = (message: BankingMessage): void => this.#home.gossip.say(tab as MemberId, message);
+    const say = (message: BankingMessage): void => this.#channel.send(tab as MemberId, message);
     return new Phone({ ...this.#device(), self, say, bank: () => this.#bank() }, game);
   }
 

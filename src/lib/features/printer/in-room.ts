@@ -2,18 +2,22 @@
 import * as v from 'valibot';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { hasLog } from '#protocols/shared/contract/protocol.ts';
+import { printerActivity } from './activity.ts';
 import { lockRules } from './program/rules.ts';
 import { timeToLiveOf } from './program/text.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { PrintingDesk } from './device/desk.ts';
 import { tickMs, watchedPrefixes, type PrintingDevice } from './device/device.ts';
-import type { PrinterBoard, PrinterOrder, Slip } from './device/messages.ts';
+import type { PrinterBoard, PrinterOrder, PrintingMessage, Slip } from './device/messages.ts';
 import { Office, officeMemorySchema, type OfficeDisk } from './device/office.ts';
 import type { TimerHandle } from '#runtime/tab/clock.ts';
+import { configOf } from '#runtime/room/activity.ts';
+import type { ActivityChannel } from '#runtime/room/router.ts';
 import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
 import { continues } from '#runtime/room/epoch/genesis.ts';
 import { runProgram } from '#runtime/room/programs.ts';
-import type { RoomSession, SessionNews } from '#runtime/room/session.ts';
+import type { RoomSession } from '#runtime/room/session.ts';
+import type { SessionNews } from '#runtime/room/session-events.ts';
 
 /** In ms: the board goes out this often if the paper has not changed, and without it the printer counts as gone. */
 const boardMs = 1_000;
@@ -40,7 +44,8 @@ export class RoomPrinting {
   readonly #session: RoomSession;
   readonly #order: PrinterOrder;
   readonly #changed: () => void;
-  readonly #stopListening: () => void;
+  readonly #channel: ActivityChannel<PrintingMessage>;
+  readonly #stop: readonly (() => void)[];
   #parts: Parts | null = null;
   #timer: TimerHandle;
   #heardAt: number;
@@ -53,7 +58,11 @@ export class RoomPrinting {
     this.#order = order;
     this.#changed = changed;
     this.#heardAt = clock.now();
-    this.#stopListening = session.listen((news) => this.#onNews(news));
+    this.#channel = session.router.channel(printerActivity);
+    this.#stop = [
+      session.listen((news) => this.#onNews(news)),
+      this.#channel.listen((from, message) => this.#onMessage(from, message)),
+    ];
     if (session.run) this.#enter(session.run);
     this.#timer = clock.setTimeout(() => this.#tick(), 0);
   }
@@ -68,7 +77,7 @@ export class RoomPrinting {
   }
 
   close(): void {
-    this.#stopListening();
+    for (const stop of this.#stop) stop();
     this.#session.options.clock.clear(this.#timer);
     this.#parts?.run.watch([]);
     this.#closeParts();
@@ -81,16 +90,18 @@ export class RoomPrinting {
   }
 
   #onNews(news: SessionNews): void {
-    const { id, tab } = this.#order;
     if (news.type === 'epoch') this.#enter(news.run);
     if (news.type === 'watched') {
       this.#parts?.desk.onWatch(news);
       this.#parts?.office?.sight.addNews(news);
     }
-    if (news.type === 'printerSlip' && news.printer === id) this.#onSlip(news.from, news.slip);
-    if (news.type === 'printerBoard' && news.printer === id && news.from === tab) {
-      this.#onBoard(news.board);
-    }
+  }
+
+  #onMessage(from: MemberId, message: PrintingMessage): void {
+    const { id, tab } = this.#order;
+    if (message.printer !== id) return;
+    if (message.type === 'printerSlip') this.#onSlip(from, message.slip);
+    else if (from === tab) this.#onBoard(message.board);
   }
 
   /** Programs go on in an epoch with the same store and the same T (LK7). */
@@ -123,7 +134,7 @@ export class RoomPrinting {
   #send(slip: Slip): void {
     const { id: printer, tab } = this.#order;
     if (tab === this.#session.id) this.#onSlip(tab, slip);
-    else this.#session.gossip.say(tab, { type: 'printerSlip', printer, slip });
+    else this.#channel.send(tab, { type: 'printerSlip', printer, slip });
   }
 
   /** In a lesson, only the players print. */
@@ -141,7 +152,7 @@ export class RoomPrinting {
   }
 
   #tick(): void {
-    const { options, conductor, gossip } = this.#session;
+    const { options, conductor } = this.#session;
     const { desk, office } = this.#parts ?? {};
     const now = options.clock.now();
     this.#timer = options.clock.setTimeout(() => this.#tick(), tickMs);
@@ -154,7 +165,7 @@ export class RoomPrinting {
       this.#onBoard(board);
       if (this.#told?.paper !== board.paper || now - this.#told.at >= boardMs) {
         this.#told = { paper: board.paper, at: now };
-        gossip.tellAll({ type: 'printerBoard', printer: this.#order.id, board });
+        this.#channel.broadcast({ type: 'printerBoard', printer: this.#order.id, board });
       }
     }
     this.#changed();
@@ -170,7 +181,7 @@ export class RoomPrinting {
       random: session.options.platform.random,
       epoch: () => session.run?.genesis.epoch ?? 0,
       seats: () => session.run?.membership.voters ?? [],
-      switches: () => session.charter?.printer ?? this.#order,
+      switches: () => configOf(session.charter, printerActivity) ?? this.#order,
       run: (program, output) => runProgram(session, program, { output }),
     };
   }

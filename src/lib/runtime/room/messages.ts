@@ -9,11 +9,9 @@ import { settingsSchema } from '#runtime/controls/actions.ts';
 import { linkFaultSchema } from '#runtime/controls/link-fault.ts';
 import { unstoredSchema } from '#runtime/host/disk-cache.ts';
 import { clusterSchema } from '#runtime/host/wire.ts';
-import { lessonMessageSchemas, type LessonMessage } from '#features/workshop/lessons/messages.ts';
-import { bankingMessageSchemas, type BankingMessage } from '#features/banks/device/messages.ts';
-import { printingMessageSchemas, type PrintingMessage } from '#features/printer/device/messages.ts';
+import type { Activity } from './activity.ts';
 import { overspentSchema } from './guard/overspenders.ts';
-import { botsMax, signedCharterSchema } from './charter/charter.ts';
+import { botsMax, signedCharterSchemaOf } from './charter/charter.ts';
 import { deviceSchema } from './entry/device.ts';
 import { shareKeySchema } from './accountability/share-keys.ts';
 import { slotsPerAnswerMax } from './accountability/divergence.ts';
@@ -68,9 +66,12 @@ export const nothingDeclared: Declaration = { behaviours: [], lostDisk: false, l
 
 const sideSchema = v.strictObject({ replica: replicaIdSchema, votes: v.unknown() });
 
+/** The newest charter the sender knows. */
+export const charterMessageSchemaOf = (activities: readonly Activity[]) =>
+  v.strictObject({ type: v.literal('charter'), signed: signedCharterSchemaOf(activities) });
+
+/** All other built-in messages. */
 export const roomMessageSchema = v.variant('type', [
-  /** The newest charter the sender knows. */
-  v.strictObject({ type: v.literal('charter'), signed: signedCharterSchema }),
   /** The sender's description of itself, sent at every new link and at every change. */
   v.strictObject({
     type: v.literal('member'),
@@ -160,15 +161,10 @@ export const roomMessageSchema = v.variant('type', [
   invitationSchema,
   fileClaimSchema,
   fileOfferSchema,
-  ...lessonMessageSchemas,
-  ...printingMessageSchemas,
-  ...bankingMessageSchemas,
 ]);
-export type RoomMessage =
-  | v.InferOutput<typeof roomMessageSchema>
-  | LessonMessage
-  | PrintingMessage
-  | BankingMessage;
+export type RoomMessage = v.InferOutput<
+  typeof roomMessageSchema | ReturnType<typeof charterMessageSchemaOf>
+>;
 export type HistoryMessage = Extract<RoomMessage, { type: 'historyWanted' | 'history' }>;
 /** Messages about replicas that do not follow the protocol. */
 export type ForensicsMessage = Extract<

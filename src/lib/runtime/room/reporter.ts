@@ -6,8 +6,10 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import type { FromReplica } from '#runtime/tab/worker-messages.ts';
 import type { EpochRun } from './epoch/epoch-run.ts';
 import { sectionOf } from './guard/sections.ts';
+import type { RoomMessage } from './messages.ts';
 import { declaredFaults, machineReport, ReportFilter, storeReport } from './reports.ts';
-import type { RoomSession, SessionNews } from './session.ts';
+import type { RoomSession } from './session.ts';
+import type { SessionNews } from './session-events.ts';
 
 type Store = Extract<FromReplica, { type: 'store' }>;
 
@@ -20,11 +22,26 @@ export class Reporter {
   readonly #filter = new ReportFilter();
   #store: { readonly run: EpochRun; readonly news: Store } | null = null;
   #storeDueAt = 0;
+  #faults: RoomMessage | null = null;
 
   /** @param emit tells this tab's own screen */
   constructor(session: RoomSession, emit: (news: SessionNews) => void) {
     this.#session = session;
     this.#emit = emit;
+  }
+
+  /** Tells everybody the faults of this tab's links, unless they are secret. */
+  declareFaults(): void {
+    const { run, mesh, isSecret, router } = this.#session;
+    if (!run || isSecret) return;
+    const { cluster } = run.setting;
+    this.#faults = { type: 'faults', cluster, faults: declaredFaults(run, mesh) };
+    router.broadcast(this.#faults);
+  }
+
+  /** What latecomers must hear. */
+  known(): readonly RoomMessage[] {
+    return this.#faults ? [this.#faults] : [];
   }
 
   /** Reports the machine at once. */

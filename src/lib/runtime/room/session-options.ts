@@ -2,6 +2,7 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { FaultyMesh } from '#runtime/mesh/faults.ts';
 import type { Clock } from '#runtime/tab/clock.ts';
+import type { Activity } from './activity.ts';
 import type { SeatFileOptions } from './files/seat-file.ts';
 import type { TabPace } from './messages.ts';
 import type { Dialler } from './relays/relays.ts';
@@ -17,6 +18,8 @@ export interface SessionOptions extends Pick<SeatFileOptions, 'draft'> {
   readonly code: string;
   /** Who opened the room. */
   readonly founder: MemberId;
+  /** All that may run in this room. Every member must have the same list. */
+  readonly activities: readonly Activity[];
   readonly wantsSeat: boolean;
   /** The disk of an earlier seat was wiped: this is a new member with the old name. */
   readonly cameBackWiped: boolean;

@@ -1,189 +1,168 @@
 /**
- * One member in one room: what it hears over its links, its part in the epoch, and its controls. All data of a screen
- * and all its buttons go through this class. Any kind of link will do: WebRTC, or loopback in one page.
+ * One member in one room. It builds the parts, and joins them to the links, the charter and the running epoch. The
+ * parts get their messages from the router (routes.ts). Any kind of link will do: WebRTC, or loopback in one page.
  */
-import type { MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { ValuePart } from '#runtime/tab/worker-messages.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { timingOf } from '#protocols/shared/contract/timing.ts';
 import { type Door, isInHall, openDoor, type SignedOrder } from '#signaling/rules/authority.ts';
-import type { LinkFault } from '#runtime/controls/link-fault.ts';
-import { decodeJson } from '#runtime/host/wire.ts';
-import type { TraceBatch } from '#runtime/host/trace-wire.ts';
 import type { FaultyMesh } from '#runtime/mesh/faults.ts';
 import type { LinkStatus } from '#runtime/mesh/transport.ts';
 import type { MachineState } from '#runtime/tab/replica/replica-machine.ts';
 import { checkSlackMs } from '#runtime/tab/clock.ts';
 import { otherSide, type Charter } from './charter/charter.ts';
-import type { Adopted } from './charter/charter-keeper.ts';
-import { TabControls, type ControlsNews } from './controls.ts';
+import { Attendance } from './charter/attendance.ts';
+import { CharterKeeper, type Adopted } from './charter/charter-keeper.ts';
+import { Pairing } from './charter/pairing.ts';
+import { TabControls } from './controls.ts';
 import { RoomForensics } from './accountability/forensics.ts';
-import type { ProvedFork } from './accountability/evidence-archive.ts';
+import { ShareKeyRound } from './accountability/share-key-round.ts';
 import { DeviceReporter, type DeviceReport } from './entry/device.ts';
+import { BaseStates } from './epoch/base-state.ts';
+import { EpochEnds } from './epoch/epoch-ends.ts';
 import { type EpochNews, EpochRun } from './epoch/epoch-run.ts';
 import { Freeze } from './epoch/freeze.ts';
 import { genesisDigest, type Genesis } from './epoch/genesis.ts';
 import { RoomFiles } from './files/room-files.ts';
-import { Gossip } from './relays/gossip.ts';
 import { mutedWords, refusalFor, type GuardRefusal } from './guard/budgets.ts';
 import { Guard } from './guard/guard.ts';
+import { Overspenders } from './guard/overspenders.ts';
+import type { SenderRole } from './guard/rule.ts';
 import { sectionOfBody, type Typed } from './guard/sections.ts';
-import {
-  isOf,
-  roomRows,
-  roomSchemas,
-  traceRows,
-  workerRows,
-  type SenderRole,
-  type TraceType,
-} from './guard/table.ts';
-import type { RoomMessage, Declaration, MachineReport, LookBackOrder } from './messages.ts';
+import { isOf, MessageTable, traceRows, workerRows, type TraceType } from './guard/table.ts';
+import { Invitations } from './invitations.ts';
+import { Members } from './members.ts';
+import { MembershipExchange } from './membership-exchange.ts';
+import type { RoomMessage } from './messages.ts';
+import { PresenceTracker } from './presence.ts';
+import { Recordings } from './recording/recordings.ts';
+import { RoomRouter } from './router.ts';
+import { greetingOf, routesOf } from './routes.ts';
 import { Relays, roomNow } from './relays/relays.ts';
-import { declaredFaults, reportPauseMs } from './reports.ts';
+import { reportPauseMs } from './reports.ts';
 import { Inquiry } from './epoch/inquiry.ts';
 import { Moderation } from './moderation/moderation.ts';
+import type { SessionNews } from './session-events.ts';
 import type { SessionOptions } from './session-options.ts';
 import type { Farewell } from '#runtime/mesh/farewells.ts';
-import type { Evidence } from '#protocols/shared/kit/evidence/evidence.ts';
-import type { LessonMessage } from '#features/workshop/lessons/messages.ts';
 import { silentFailure } from '#protocols/shared/contract/sandbox.ts';
-import type { BankingMessage } from '#features/banks/device/messages.ts';
-import type { PrintingMessage } from '#features/printer/device/messages.ts';
-import type { Settled } from '#runtime/tab/client/client-machine.ts';
 import { Reporter } from './reporter.ts';
-
-/** Events of a session, for screens and tests. */
-export type SessionNews =
-  /** Something has changed that listeners read again as a whole: members, links, charter, phase, machine or device. */
-  | { readonly type: 'changed' }
-  | ({ readonly type: 'charter' } & Adopted)
-  | { readonly type: 'steps'; readonly from: ReplicaId; readonly batch: TraceBatch<unknown> }
-  | { readonly type: 'machine'; readonly from: ReplicaId; readonly report: MachineReport }
-  /** Faults that a member declares for its links. They may cut it off. */
-  | { readonly type: 'faults'; readonly from: ReplicaId; readonly faults: readonly LinkFault[] }
-  /** The store: of this tab's replica, or of a voter if this tab has no copy. */
-  | {
-      readonly type: 'store';
-      readonly from: ReplicaId;
-      readonly entries: readonly (readonly [key: string, value: string])[];
-      /** Who wrote each of `entries`, as far as `from` knows. */
-      readonly writers: readonly (MemberId | null)[];
-      /** For each of `entries` the parts of its value; none if its writer wrote all of it. */
-      readonly parts?: readonly (readonly ValuePart[])[];
-      readonly total: number;
-    }
-  | ControlsNews
-  | Settled
-  | Extract<EpochNews, { type: 'watched' }>
-  | { readonly type: 'epoch'; readonly run: EpochRun }
-  | ((LookBackOrder | LessonMessage | PrintingMessage | BankingMessage) & {
-      readonly from: MemberId;
-    })
-  | { readonly type: 'link'; readonly status: LinkStatus }
-  /** What a member declares about the honesty of its replica. */
-  | {
-      readonly type: 'declared';
-      readonly from: MemberId;
-      readonly before: Declaration;
-      readonly declaration: Declaration;
-    }
-  | { readonly type: 'convicted'; readonly evidence: Evidence }
-  /** `replica` claims another decision of `slot` than this tab's replica, and has not shown votes for it. */
-  | { readonly type: 'doubt'; readonly replica: ReplicaId; readonly slot: number }
-  /** Two ledgers contradict each other. Sent again when more is known. */
-  | { readonly type: 'forked'; readonly fork: ProvedFork };
 
 export class RoomSession {
   readonly id: MemberId;
   readonly options: SessionOptions;
   readonly mesh: FaultyMesh;
-  readonly gossip: Gossip;
-  readonly relays: Relays;
-  readonly moderation: Moderation = new Moderation(this);
-  /** Who lies, by declaration and by evidence. */
-  readonly forensics: RoomForensics;
   /** Checks everything that arrives against the table, and keeps each peer's budget. */
   readonly guard: Guard;
+  readonly relays: Relays;
+  readonly router: RoomRouter;
+  readonly overspenders: Overspenders;
+
+  readonly members = new Members();
+  readonly presence: PresenceTracker;
+  readonly attendance: Attendance;
+  readonly invitations: Invitations;
+  readonly moderation: Moderation = new Moderation(this);
+  readonly keeper: CharterKeeper;
+  readonly pairing: Pairing;
+
+  readonly bases: BaseStates;
+  readonly ends: EpochEnds;
+  readonly seatClaims: MembershipExchange;
+  readonly shareKeys: ShareKeyRound;
+  readonly recordings: Recordings;
+  /** Who lies, by declaration and by evidence. */
+  readonly forensics: RoomForensics;
   /** What this member's person can do to its replica. */
   readonly controls: TabControls;
   readonly files: RoomFiles;
+  readonly freeze: Freeze;
+  readonly reporter: Reporter = new Reporter(this, (news) => this.#tell(news));
   run: EpochRun | null = null;
   machine: MachineState | null = null;
   /** Whether one order explains what the clients of this epoch saw. */
   inquiry: Inquiry | null = null;
   readonly #listeners = new Set<(news: SessionNews) => void>();
-  readonly freeze: Freeze;
-  readonly reporter: Reporter = new Reporter(this, (news) => this.#tell(news));
   #left = false;
   #isSecret = false;
   readonly #changed = (): void => this.#tell({ type: 'changed' });
 
   constructor(options: SessionOptions) {
-    const { mesh, clock, seat } = options;
+    const { mesh, clock, seat, activities } = options;
     this.options = options;
     this.id = seat.id;
     this.mesh = mesh;
+    const parts = this.#sharedOptions();
+    const { tell, say, tellAll } = parts;
     this.controls = new TabControls(this, {
-      tell: (news) => this.#tell(news),
+      tell,
       declare: () => {
         this.#declare();
         this.#changed();
       },
     });
     this.guard = this.#createGuard();
-    this.relays = new Relays({
-      ...options,
-      now: () => roomNow(this),
-      knows: (member) => this.gossip.members.get(member) !== undefined,
-      guard: this.guard,
-      receive: (from, message) => this.#receive(from, message),
-    });
-    this.forensics = new RoomForensics({
-      self: this.id,
-      signer: seat.signer,
-      platform: options.platform,
-      say: (to, message) => this.gossip.say(to, message),
-      tellAll: (message) => {
-        if (!this.#isSecret) this.gossip.tellAll(message);
-      },
-      tell: (news) => this.#tell(news),
-    });
-    this.files = new RoomFiles({
-      ...options,
-      self: this.id,
-      run: () => this.run,
-      facilitators: () => this.facilitators,
-      tellAll: (message) => this.gossip.tellAll(message),
-      changed: this.#changed,
-    });
-    this.gossip = new Gossip({
-      ...options,
-      messenger: this.relays.messenger,
-      keyOf: (member) => this.relays.keyOf(member),
+    this.relays = this.#createRelays();
+    const { messenger } = this.relays;
+    const routes = routesOf(this, tell);
+    this.router = new RoomRouter({ messenger, table: this.guard.table, routes, activities });
+    this.overspenders = new Overspenders(parts);
+    this.attendance = new Attendance(parts);
+    this.invitations = new Invitations(this.attendance);
+    const { router, members, attendance } = this;
+    this.presence = new PresenceTracker({ ...parts, router, messenger, members, attendance });
+    this.keeper = new CharterKeeper({
+      ...parts,
+      heard: (signed) => tellAll({ type: 'charter', signed }),
       adopted: (news) => this.#adopt(news),
-      declared: (from, cluster, faults) => {
-        if (cluster === this.run?.setting.cluster) this.#tell({ type: 'faults', from, faults });
-      },
-      forScreens: (news) => this.#tell(news),
-      steppedByHand: () => this.freeze.prolong(),
-      histories: (from, said) => void this.inquiry?.onMessage(from, said),
-      forensics: (from, message) => this.forensics.receive(from, message),
-      files: (from, said) => this.files.onMessage(from, said),
-      known: () => [...this.files.known(), ...(this.#isSecret ? [] : this.forensics.known())],
-      changed: this.#changed,
     });
+    this.pairing = new Pairing({ ...parts, keeper: this.keeper });
+    this.bases = new BaseStates(seat, clock, (state) => tellAll({ type: 'stateWanted', state }));
+    this.ends = new EpochEnds({ ...parts, router, bases: this.bases });
+    this.seatClaims = new MembershipExchange({
+      ...parts,
+      notes: options.platform.browserNotes,
+      isFacilitator: (member) => this.facilitators.includes(member),
+    });
+    this.shareKeys = new ShareKeyRound(parts, members, say);
+    this.recordings = new Recordings(parts, this.keeper, say);
+    this.forensics = new RoomForensics({
+      ...parts,
+      signer: seat.signer,
+      tellAll: (message) => {
+        if (!this.#isSecret) tellAll(message);
+      },
+    });
+    this.files = new RoomFiles({ ...parts, run: () => this.run });
     this.freeze = new Freeze(clock, (frozen) => {
       this.run?.setFrozen(frozen);
       this.#changed();
     });
     mesh.onSections((from, sections) => {
-      for (const section of sections) this.relays.messenger.onSection(from, section);
+      for (const section of sections) messenger.onSection(from, section);
     });
     mesh.onLink((status) => this.#onLink(status));
+  }
+
+  /** Each part takes from these what its own options name. */
+  #sharedOptions() {
+    return {
+      ...this.options,
+      self: this.id,
+      facilitators: () => this.facilitators,
+      keyOf: (member: MemberId) => this.relays.keyOf(member),
+      isRelayed: () => this.relays.messenger.clusterMembers !== null,
+      say: (to: MemberId, message: RoomMessage) => this.router.send(to, message),
+      tellAll: (message: RoomMessage) => this.router.broadcast(message),
+      greeting: () => greetingOf(this),
+      tell: (news: SessionNews) => this.#tell(news),
+      changed: this.#changed,
+    };
   }
 
   #createGuard(): Guard {
     return new Guard({
       self: this.id,
+      table: new MessageTable(this.options.activities),
       clock: this.options.clock,
       rolesOf: (member) => this.#rolesOf(member),
       isReady: (from, type) =>
@@ -193,16 +172,26 @@ export class RoomSession {
     });
   }
 
+  #createRelays(): Relays {
+    return new Relays({
+      ...this.options,
+      now: () => roomNow(this),
+      knows: (member) => this.members.get(member) !== undefined,
+      guard: this.guard,
+      receive: (from, message) => this.#receive(from, message),
+    });
+  }
+
   /** Loads what the seat has stored about the room. The founder of a new room writes its first charter. */
   async begin(): Promise<void> {
-    const { keeper } = this.gossip;
+    const { keeper } = this;
     await this.files.load();
     await keeper.load();
     if (this.id === this.founder && !keeper.newest) await keeper.order(() => ({}));
     this.#reportLater();
     this.relays.begin();
     const over = (): boolean => this.#left || this.run !== null;
-    const tell = (device: DeviceReport): void => this.gossip.tellDevice(device);
+    const tell = (device: DeviceReport): void => this.presence.reportDevice(device);
     if (this.options.facts) new DeviceReporter({ ...this.options, tell, over }).begin();
   }
 
@@ -213,7 +202,7 @@ export class RoomSession {
 
   /** All who may give orders: the founder, then the deputies. */
   get facilitators(): readonly MemberId[] {
-    return this.gossip.keeper.facilitators;
+    return this.keeper.facilitators;
   }
 
   get isFacilitator(): boolean {
@@ -222,7 +211,7 @@ export class RoomSession {
 
   /** The order that signed {@link charter}; `null` before the first. */
   get order(): SignedOrder | null {
-    return this.gossip.keeper.newest?.order ?? null;
+    return this.keeper.newest?.order ?? null;
   }
 
   get door(): Door {
@@ -230,7 +219,7 @@ export class RoomSession {
   }
 
   get charter(): Charter | null {
-    return this.gossip.keeper.newest?.charter ?? null;
+    return this.keeper.newest?.charter ?? null;
   }
 
   /** The facilitator who conducts lessons; `null` if there are none, or if that deputy was withdrawn. */
@@ -257,7 +246,7 @@ export class RoomSession {
     this.#isSecret = isSecret;
     if (isSecret) return;
     this.#declare();
-    for (const message of this.forensics.known()) this.gossip.tellAll(message);
+    for (const message of this.forensics.known()) this.router.broadcast(message);
   }
 
   /** Calls `listener` with all news. Returns a function that stops this. */
@@ -267,7 +256,7 @@ export class RoomSession {
   }
 
   setWantsSeat(wantsSeat: boolean): void {
-    this.gossip.setWantsSeat(wantsSeat);
+    this.presence.setWantsSeat(wantsSeat);
     this.#changed();
   }
 
@@ -275,7 +264,7 @@ export class RoomSession {
   noteMember(id: MemberId, news: { name?: string; present: boolean }): void {
     const linked = this.mesh.links().some(({ peer, state }) => peer === id && state === 'up');
     if (news.present) this.relays.arrived(id);
-    if (this.gossip.members.note(id, { ...news, present: news.present || linked })) this.#changed();
+    if (this.members.note(id, { ...news, present: news.present || linked })) this.#changed();
   }
 
   /** Says goodbye and stops everything. */
@@ -299,18 +288,13 @@ export class RoomSession {
   }
 
   /** Handles a message that the guard let pass. */
-  #receive(from: MemberId, { type, body }: Typed): void {
+  #receive(from: MemberId, message: Typed): void {
+    const { type, body } = message;
     if (this.#left) return;
     if (type === 'request' && this.#isSecretlyCutOff) return;
     if (isOf(workerRows, type)) this.run?.deliver(from, type, body);
     else if (isOf(traceRows, type)) this.#onTrace(from, type, body);
-    else if (isOf(roomRows, type)) void this.#onRoom(from, type, body);
-  }
-
-  async #onRoom(from: MemberId, type: RoomMessage['type'], body: Uint8Array): Promise<void> {
-    const decoded = decodeJson(roomSchemas[type], body, roomRows[type].kB * 1_000);
-    if (!decoded.ok) return this.#refuse(from, refusalFor(decoded.error));
-    if (await this.gossip.receive(from, decoded.value)) this.#refuse(from, 'invalid');
+    else void this.router.dispatch(from, message).then((why) => why && this.#refuse(from, why));
   }
 
   #onTrace(from: MemberId, type: TraceType, body: Uint8Array): void {
@@ -322,7 +306,7 @@ export class RoomSession {
     if (!said) return;
     if (said.type === 'machine') this.relays.reported(from, said);
     if (said.type === 'steps') {
-      if (from === this.id) this.gossip.seats.learn(said.summary);
+      if (from === this.id) this.seatClaims.learn(said.summary);
       this.forensics.compare(from, said.summary);
       this.#tell({ type: 'steps', from, batch: said });
     } else if (said.type === 'machine') this.#tell({ type: 'machine', from, report: said });
@@ -338,7 +322,7 @@ export class RoomSession {
     const { dialler, clock, platform } = this.options;
     platform.warn(`Member ${member} sent too much. This tab does not listen for ${ms / 1_000} s.`);
     dialler.drop(member, mutedWords);
-    this.gossip.overspenders.muted(member, ms);
+    this.overspenders.muted(member, ms);
     clock.setTimeout(() => {
       const tab = this.charter?.bots.find(({ id }) => id === member)?.tab ?? member;
       if (this.#rolesOf(member).length > 0) dialler.dial(member, tab);
@@ -347,16 +331,15 @@ export class RoomSession {
 
   #onLink(status: LinkStatus): void {
     const { peer, state, since } = status;
-    const { members } = this.gossip;
     if (state === 'up') {
-      this.gossip.greet(peer, since);
+      this.presence.greet(peer, since);
       this.reporter.forget();
     }
     // With relays, links are dropped on purpose. Then only the signaling server says who is gone.
     const mustBeLinked = !this.charter?.relayed || this.isInHall(peer);
-    if (state === 'down' && mustBeLinked) members.note(peer, { present: false });
+    if (state === 'down' && mustBeLinked) this.members.note(peer, { present: false });
     this.relays.heard(status);
-    if (state !== 'connecting') this.gossip.linksChanged();
+    if (state !== 'connecting') this.presence.linksChanged();
     if (this.relays.needs(status)) this.#tell({ type: 'link', status });
     this.#changed();
   }
@@ -382,14 +365,14 @@ export class RoomSession {
     this.mesh.setFlight(timingOf(genesis.profile).flightTicks);
     const run = new EpochRun(genesis, this.options.seat, this, (news) => this.#onEpoch(run, news));
     this.run = run;
-    this.gossip.seats.begin(run);
-    this.inquiry = new Inquiry(this.id, this.gossip, run, this.options);
+    this.seatClaims.begin(run);
+    this.inquiry = new Inquiry(this.id, this, run, this.options);
     this.forensics.begin(run);
     run.setFrozen(this.freeze.frozen);
     run.setDevice(this.controls.device);
     const { carried } = genesis;
     void run.begin((stopped) =>
-      carried ? this.gossip.bases.obtain(carried.state, stopped) : Promise.resolve(null),
+      carried ? this.bases.obtain(carried.state, stopped) : Promise.resolve(null),
     );
     this.#tell({ type: 'epoch', run });
   }
@@ -420,7 +403,7 @@ export class RoomSession {
         if (this.inquiry) this.inquiry.executed = news.clients;
         return this.reporter.onStore(run, news);
       case 'ended':
-        return void this.gossip.end(run.setting.cluster, news);
+        return void this.ends.reportOwn(run.setting.cluster, news);
       case 'settled':
       case 'watched':
         return this.#tell(news);
@@ -445,20 +428,21 @@ export class RoomSession {
   }
 
   #declare(): void {
-    const { run } = this;
-    if (run && !this.#isSecret)
-      this.gossip.declare(run.setting.cluster, declaredFaults(run, this.mesh));
+    this.reporter.declareFaults();
     this.reporter.report();
     // After a healing, screens must hear the log of the time of the cut, before a new leader replaces it.
-    if (!this.#isSecret) run?.machine?.askForTrace();
+    if (!this.#isSecret) this.run?.machine?.askForTrace();
   }
 
   #reportLater(): void {
     if (this.#left) return;
     const members = this.relays.messenger.linked().length + 1;
     this.reporter.tick(members);
-    this.gossip.remind();
-    if (this.gossip.attendance.isAbandoned) this.freeze.suspend();
+    this.attendance.look();
+    this.invitations.look();
+    this.pairing.look();
+    this.presence.remind();
+    if (this.attendance.isAbandoned) this.freeze.suspend();
     else this.freeze.resume();
     this.options.clock.setTimeout(() => this.#reportLater(), reportPauseMs(members), checkSlackMs);
   }

@@ -10,7 +10,7 @@ import { noProgress, patience } from '#features/workshop/lessons/conductor.ts';
 import type { Participant } from '#features/workshop/lessons/participant.ts';
 import { isAsking, lessonRecordOf } from '#features/workshop/lessons/run.ts';
 import { publicRun } from '#features/workshop/lessons/roles/secret-roles.ts';
-import { roomMessageSchema } from '#runtime/room/messages.ts';
+import { lessonMessages } from '#features/workshop/lessons/messages.ts';
 import { replicaNumbered } from '#runtime/simulator/machine.ts';
 import { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated.ts';
 import { lessonView, ownPart, viewWithNames } from '#features/workshop/ui/lessons/view.ts';
@@ -109,11 +109,12 @@ describe('acts', () => {
 test('before the evidence, only the liar’s own screen tells who lies; and all messages fit their schema', async () => {
   const played = await SimulatedLesson.open(findTheLiar, 1);
   const knowing = new Set<number>();
+  const messageSchema = v.union(lessonMessages.map(({ schema }) => schema));
   playTo(played, (run) => {
     if (run.step === 1 && run.phase === 'act') return true;
     // Alone, only the first player votes.
     const progress = isAsking(run) ? noProgress : played.conductor.progress;
-    v.assert(roomMessageSchema, {
+    v.assert(messageSchema, {
       type: 'lesson',
       version: 1,
       progress,
@@ -128,7 +129,7 @@ test('before the evidence, only the liar’s own screen tells who lies; and all 
       },
     });
     for (const [i, one] of played.participants.entries()) {
-      v.assert(roomMessageSchema, { type: 'lessonReport', version: 1, report: one.report });
+      v.assert(messageSchema, { type: 'lessonReport', version: 1, report: one.report });
       const view = lessonView(findTheLiar, publicRun(findTheLiar, run), progress, null);
       const text = JSON.stringify([view, ownPart(findTheLiar, run, one)]);
       expect(view.isHidden).toBe(true);

@@ -1,4 +1,6 @@
 /** What people do in lessons, at the printer and in the hall. */
+import { guards } from '#features/printer/device/messages.ts';
+import { openPrinter } from '#features/printer/ui/controller.ts';
 import { lessons } from '#features/workshop/lessons/content/index.ts';
 import { onScreen, order, withOne, type Act, type ActContext } from './act.ts';
 
@@ -22,6 +24,11 @@ function inHall(weight: number, press: (guest: Guest, context: ActContext) => un
 type Guest = NonNullable<ActContext['person']['guest']>;
 
 export const activityActs = {
+  printer: order(1, ({ screen, view, random }) => {
+    const { printer } = screen.activities;
+    if (printer.config) return printer.set(() => null);
+    return view.header.phase === 'running' && openPrinter(printer, random.pick(guards));
+  }),
   'start a lesson': order(2, ({ screen, random, ledger }) => {
     const choice = { lesson: random.pick(lessons).id };
     ledger.noteLesson();
@@ -57,8 +64,8 @@ export const activityActs = {
     if (!lessons.view) return false;
     return lessons.view.phase === 'ask' ? lessons.answer(random.between(0, 1)) : lessons.press();
   }),
-  print: onScreen(2, ({ screen: { printer } }) => {
-    const desk = printer.printing?.desk;
+  print: onScreen(2, ({ screen }) => {
+    const desk = screen.activities.printer.instance?.desk;
     return desk ? desk.perform({ type: 'print' }) : false;
   }),
   'write in the hall': inHall(4, (guest, { ledger }) =>

@@ -160,6 +160,6 @@ export const controlActs = {
   }),
   'check the history': onScreen(1, ({ screen }) => screen.inquire(false)),
   'change the wish for a seat': onScreen(1, ({ screen: { session } }) =>
-    session.setWantsSeat(!session.gossip.wantsSeat),
+    session.setWantsSeat(!session.presence.wantsSeat),
   ),
 } satisfies Record<string, Act>;

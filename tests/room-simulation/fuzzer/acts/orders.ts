@@ -1,8 +1,6 @@
 /** What facilitators order. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
-import { firstGame } from '#features/banks/device/game.ts';
-import { guards } from '#features/printer/device/messages.ts';
 import { rosterProblem } from '#runtime/room/epoch/genesis.ts';
 import { seatOrder } from '#ui/panels/bots/bots.ts';
 import type { EpochChoice } from '#ui/panels/epoch/choice.ts';
@@ -42,7 +40,7 @@ const guestsOn = ({ members }: RoomView): readonly MemberId[] =>
   members.filter(({ facilitator, bot }) => !facilitator && bot === '').map(({ id }) => id);
 
 /** The drawable people, in a random order; `null` if the room cannot be split. */
-const drawn = ({ view: { split, header }, random }: ScreenContext) =>
+export const drawn = ({ view: { split, header }, random }: ScreenContext) =>
   split.disabledBecause === null && !header.group ? random.shuffle(split.drawable) : null;
 
 export const orderActs = {
@@ -120,17 +118,5 @@ export const orderActs = {
     if (context.view.split.groups) return context.screen.orders.callBack();
     const people = drawn(context);
     return people !== null && context.screen.orders.split([people.slice(0, 2), people.slice(2)]);
-  }),
-  banks: order(1, (context) => {
-    const { orders, banks } = context.screen;
-    if (banks.game) return banks.game.turn('next');
-    const people = drawn(context);
-    return (
-      people !== null && orders.openBanks(people, { protocols: ['raft', 'raft'], game: firstGame })
-    );
-  }),
-  printer: order(1, ({ screen: { orders, printer }, view, random }) => {
-    if (printer.order) return orders.closePrinter();
-    return view.header.phase === 'running' && orders.openPrinter(random.pick(guards));
   }),
 } satisfies Record<string, Act>;

@@ -3,20 +3,16 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Section } from '#runtime/mesh/transport.ts';
 import { Guard } from '#runtime/room/guard/guard.ts';
 import type { Typed } from '#runtime/room/guard/sections.ts';
-import {
-  isOf,
-  roomRows,
-  traceRows,
-  type ContentType,
-  type SenderRole,
-} from '#runtime/room/guard/table.ts';
+import type { SenderRole } from '#runtime/room/guard/rule.ts';
+import { isOf, traceRows, type MessageType } from '#runtime/room/guard/table.ts';
+import { table } from './app-table.ts';
 import { ManualClock } from '../../mesh/manual-clock.ts';
 
 export const member = (n: number) => n.toString(16).padStart(32, '0') as MemberId;
 
 /** A section of this row with `bytes` bytes. With `unpacked`, it says that it is packed and will have so many. */
-export function sectionWith(type: ContentType, bytes = 40, unpacked?: number): Section {
-  const kind = isOf(roomRows, type) ? 'room' : isOf(traceRows, type) ? 'trace' : type;
+export function sectionWith(type: MessageType, bytes = 40, unpacked?: number): Section {
+  const kind = table.roomSchemas.has(type) ? 'room' : isOf(traceRows, type) ? 'trace' : type;
   const head = kind === type ? '' : `{"type":"${type}"`;
   const all = new Uint8Array(bytes).fill(0x20);
   new TextEncoder().encodeInto(head, all);
@@ -24,7 +20,7 @@ export function sectionWith(type: ContentType, bytes = 40, unpacked?: number): S
     all[head.length] = 0;
     new DataView(all.buffer).setUint32(head.length + 1, unpacked, true);
   }
-  return { kind, bytes: all };
+  return { kind: kind as Section['kind'], bytes: all };
 }
 
 export class Desk {
@@ -37,6 +33,7 @@ export class Desk {
   isWorkerReady: (from: MemberId) => boolean = () => true;
   readonly guard = new Guard({
     self: member(0),
+    table,
     clock: this.clock,
     rolesOf: (id) => this.roles.get(id) ?? ['facilitator', 'seat'],
     isReady: (from) => this.isWorkerReady(from),

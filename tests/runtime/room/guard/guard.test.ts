@@ -6,7 +6,8 @@ import { withEnd, type EndReport } from '#runtime/room/epoch/base-state.ts';
 import { muteMs } from '#runtime/room/guard/budgets.ts';
 import { roleWaitMs, waitingBytesMax } from '#runtime/room/guard/guard.ts';
 import { sectionOf, typed } from '#runtime/room/guard/sections.ts';
-import { roomSchemas } from '#runtime/room/guard/table.ts';
+import { present } from '../../../setup/present.ts';
+import { table } from './app-table.ts';
 import { Desk, member, sectionWith } from './desk.ts';
 
 const ben = member(1);
@@ -21,11 +22,11 @@ test('[T3] the type of a message is known before it is unpacked, and it cannot b
   const members = Array.from({ length: 64 }, () => ben);
   const section = sectionOf({ members, type: 'overspent' });
   expect(section.bytes.byteLength).toBeLessThan(200);
-  const { type, body = new Uint8Array() } = typed(section) ?? {};
+  const { type, body = new Uint8Array() } = typed(section, table) ?? {};
   expect(type).toBe('overspent');
-  expect(decodeJson(roomSchemas.overspent, body, 4_000).ok).toBe(true);
-  expect(decodeJson(roomSchemas.stepped, body, 4_000).ok).toBe(false);
-  expect(typed({ kind: 'trace', bytes: section.bytes })).toBeNull();
+  expect(decodeJson(present(table.roomSchemas.get('overspent')), body, 4_000).ok).toBe(true);
+  expect(decodeJson(present(table.roomSchemas.get('stepped')), body, 4_000).ok).toBe(false);
+  expect(typed({ kind: 'trace', bytes: section.bytes }, table)).toBeNull();
 });
 
 describe('races', () => {

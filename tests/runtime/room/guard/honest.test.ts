@@ -6,7 +6,7 @@ import { Envelopes } from '#runtime/host/envelopes.ts';
 import { plainBytesOf } from '#runtime/host/packing.ts';
 import { meshLimits } from '#runtime/mesh/limits.ts';
 import { deviceMs } from '#runtime/room/entry/device.ts';
-import { costMsOf, type ContentType } from '#runtime/room/guard/table.ts';
+import { costMsOf, workerRows, type MessageType } from '#runtime/room/guard/table.ts';
 import { reportMs } from '#runtime/room/reports.ts';
 import type { Transit } from '#runtime/simulator/packets.ts';
 import { runScript } from '#runtime/simulator/run.ts';
@@ -16,7 +16,7 @@ import { nonEmpty } from '../../../setup/present.ts';
 import { size } from '../../../setup/size.ts';
 
 /** What a busy seat sends: the type, the pause between two messages in ms, and their unpacked bytes. */
-const traffic: readonly (readonly [ContentType, number, number])[] = [
+const traffic: readonly (readonly [MessageType, number, number])[] = [
   ['member', 500, 3_000],
   ['device', deviceMs(1), 6_000],
   ['machine', reportMs, 4_000],
@@ -78,7 +78,7 @@ test.each(size<ProtocolName[]>({ quick: ['pbft'], full: ['raft', 'pbft'] }))(
         if (from !== 0 || to !== 1 || packet.type !== 'envelope') return;
         for (const bytes of envelopes.encode(packet.envelope)) {
           desk.send(member(1), { kind: 'consensus', bytes });
-          costMs += costMsOf('consensus', plainBytesOf(bytes));
+          costMs += costMsOf(workerRows.consensus, plainBytesOf(bytes));
           expect(envelopes.decode(bytes).ok, id).toBe(true);
         }
       };

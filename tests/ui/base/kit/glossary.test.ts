@@ -1,11 +1,7 @@
 import { expect, test } from 'vitest';
+import { printerDictionary, printerWords } from '#features/printer/ui/glossary.ts';
 import { lessonNamed } from '#features/workshop/lessons/content/index.ts';
-import {
-  glossary,
-  piecesOf,
-  programWords,
-  type GlossarySubject,
-} from '#ui/base/kit/glossary/glossary.ts';
+import { glossary, piecesOf, type GlossarySubject } from '#ui/base/kit/glossary/glossary.ts';
 import { nonEmpty } from '../../../setup/present.ts';
 
 const marked = (text: string): string =>
@@ -25,11 +21,11 @@ test('parts of other words and quotations are left alone', () => {
 });
 
 test.each([
-  ['protocols', glossary],
-  ['programs', programWords],
+  ['protocols', 'protocols', glossary],
+  ['the printer', printerDictionary, printerWords],
 ] as const)(
   'each word about %s has one sentence, which uses it, and a lesson',
-  (subject, words) => {
+  (_name, subject, words) => {
     for (const word of nonEmpty(words)) {
       expect(lessonNamed(word.lesson ?? ''), word.name).toBeDefined();
       expect(word.text).toMatch(/^[A-Z][^.]+\.$/);
@@ -38,11 +34,11 @@ test.each([
   },
 );
 
-test('a lock and a lease mean something else where programs are the subject', () => {
+test('a lock and a lease mean something else where the printer is the subject', () => {
   const lessonsOf = (subject: GlossarySubject) =>
     piecesOf('a lock, a lease, a session', subject).flatMap(({ word }) => word?.lesson ?? []);
   expect(lessonsOf('protocols')).toEqual(['is-it-final', 'the-slow-clock']);
-  expect(lessonsOf('programs')).toEqual([
+  expect(lessonsOf(printerDictionary)).toEqual([
     'who-has-the-printer',
     'who-has-the-printer',
     'who-is-here',

@@ -60,6 +60,7 @@ async function open(seat: Seat, hub: LoopbackHub, founder = seat.id): Promise<Ta
     patience: clock,
     code,
     founder,
+    activities: [],
     wantsSeat: true,
     cameBackWiped: false,
     pace: () => pace,

@@ -2,6 +2,8 @@
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
 import type { Frozen } from '#protocols/shared/contract/summary.ts';
+import type { ActivityMessage } from '#runtime/room/activity.ts';
+import { senders } from '#runtime/room/guard/rule.ts';
 
 export const bankingLimits = {
   peopleMax: 64,
@@ -146,18 +148,37 @@ export type CarriedResult = Of<typeof resultSchema>;
 const message = <T extends string, E extends v.ObjectEntries>(type: T, entries: E) =>
   v.strictObject({ type: v.literal(type), ledger: integerSchema, ...entries });
 
-export const bankingMessageSchemas = [
-  // The way (SH2): from a phone to the hub, from the hub to a carrier, and back along both.
-  message('bankCommand', { id: integerSchema, command: commandSchema }),
-  message('bankErrand', { id: integerSchema, command: commandSchema }),
-  message('bankAnswer', { id: integerSchema, result: resultSchema, epoch: epochSchema }),
-  // The hub answers each report with the room's time (SH14). `sentAt` is by the phone's own clock.
-  message('bankReport', { sentAt: signed, report: reportSchema }),
-  message('bankTime', { sentAt: signed, roomTime: signed }),
-  message('bankBoard', { board: boardSchema }),
-] as const;
-export type BankingMessage = Of<(typeof bankingMessageSchemas)[number]>;
-export type BankingMessageOf<T> = Extract<BankingMessage, { type: T }>;
+const { all, facilitators } = senders;
 
-export const isBankingMessage = (said: { readonly type: string }): said is BankingMessage =>
-  bankingMessageSchemas.some(({ entries }) => entries.type.literal === said.type);
+export const bankingMessages = [
+  // The way (SH2): from a phone to the hub, from the hub to a carrier, and back along both. The hub passes on 15
+  // commands of a sender in a second, and gives a carrier 60 errands (way.ts).
+  {
+    schema: message('bankCommand', { id: integerSchema, command: commandSchema }),
+    rule: { from: all, kB: 1.6, rate: [30, 48], travels: 'to one' },
+  },
+  {
+    schema: message('bankErrand', { id: integerSchema, command: commandSchema }),
+    rule: { from: facilitators, kB: 1.6, rate: [150, 240], travels: 'to one' },
+  },
+  {
+    schema: message('bankAnswer', { id: integerSchema, result: resultSchema, epoch: epochSchema }),
+    rule: { from: all, kB: 1.3, rate: [150, 195], travels: 'to one' },
+  },
+  // A phone and the hub each look four times a second. The hub answers each report with the room's time (SH14).
+  // `sentAt` is by the phone's own clock.
+  {
+    schema: message('bankReport', { sentAt: signed, report: reportSchema }),
+    rule: { from: all, kB: 0.9, rate: [10, 9], travels: 'to one' },
+  },
+  {
+    schema: message('bankTime', { sentAt: signed, roomTime: signed }),
+    rule: { from: facilitators, kB: 0.2, rate: [10, 2], travels: 'to one' },
+  },
+  {
+    schema: message('bankBoard', { board: boardSchema }),
+    rule: { from: facilitators, kB: 8, rate: [10, 80], travels: 'to all' },
+  },
+] as const;
+export type BankingMessage = ActivityMessage<typeof bankingMessages>;
+export type BankingMessageOf<T> = Extract<BankingMessage, { type: T }>;

@@ -1,21 +1,20 @@
 <script lang="ts">
-  import type { Orders } from '#ui/panels/facilitator/orders.ts';
-  import type { SplitView } from '#ui/screens/lobby/split.ts';
+  import type { BanksOrder } from '#features/banks/device/messages.ts';
+  import type { StartButtonProps } from '#ui/screens/room/activity.svelte.ts';
+  import type { BanksInRoom } from './in-room.svelte.ts';
 
-  /** In a lobby, beside the lessons. */
-  interface Props {
-    readonly split: SplitView;
-    readonly onOpen: Orders['openBanks'];
-  }
-  const { split, onOpen }: Props = $props();
+  /** In the lobby of a big room, beside the lessons. */
+  const { controller, view, place, onStart }: StartButtonProps<BanksOrder, BanksInRoom> = $props();
   let isAsking = $state(false);
 </script>
 
-<button type="button" aria-haspopup="dialog" onclick={() => (isAsking = true)}>Two banks</button>
+{#if place === 'lobby' && !view.header.group}
+  <button type="button" aria-haspopup="dialog" onclick={() => (isAsking = true)}>Two banks</button>
+{/if}
 {#if isAsking}
   {#await import('./BanksSheet.svelte') then { default: BanksSheet }}
-    <BanksSheet {split} {onOpen} onClose={() => (isAsking = false)} />
+    <BanksSheet {controller} split={view.split} {onStart} onClose={() => (isAsking = false)} />
   {:catch}
-    <p role="alert">The game did not load. Check your network, and reload.</p>
+    <p role="alert">{controller.failureText}</p>
   {/await}
 {/if}

@@ -15,7 +15,7 @@
   /** Two banks in a room: a phone for a person with an account, and the wall on every other large screen. */
   interface Props {
     readonly table: BanksInRoom;
-    readonly onControls: () => void;
+    readonly onControls: (() => void) | null;
     readonly onEnd: () => void;
   }
   const { table, onControls, onEnd }: Props = $props();

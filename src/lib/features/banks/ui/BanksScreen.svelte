@@ -1,21 +1,15 @@
 <script lang="ts">
-  import type { BanksSlot } from './slot.svelte.ts';
+  import type { BanksOrder } from '#features/banks/device/messages.ts';
+  import type { ActivityScreenProps } from '#ui/screens/room/activity.svelte.ts';
+  import BanksRoom from './BanksRoom.svelte';
+  import type { BanksInRoom } from './in-room.svelte.ts';
 
-  /** Loads the screen of a room that plays two banks. */
-  interface Props {
-    readonly banks: BanksSlot;
-    readonly onControls: () => void;
-    readonly onEnd: () => void;
-  }
-  const { banks, onControls, onEnd }: Props = $props();
+  /** The screen of a room that plays two banks, once the game has loaded. */
+  const { controller, onControls }: ActivityScreenProps<BanksOrder, BanksInRoom> = $props();
 </script>
 
-{#snippet failed()}
-  <p class="entering" role="alert">The game did not load. Check your network, and reload.</p>
-{/snippet}
-
-{#await import('./BanksRoom.svelte') then { default: BanksRoom }}
-  {#if banks.game}
-    <BanksRoom table={banks.game} {onControls} {onEnd} />
-  {:else if banks.hasFailed}{@render failed()}{/if}
-{:catch}{@render failed()}{/await}
+{#if controller.instance}
+  <BanksRoom table={controller.instance} {onControls} onEnd={controller.orders.callBack} />
+{:else if controller.hasFailed}
+  <p class="entering" role="alert">{controller.failureText}</p>
+{/if}

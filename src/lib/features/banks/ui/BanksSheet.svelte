@@ -1,24 +1,26 @@
 <script lang="ts">
   import { firstGame } from '#features/banks/device/game.ts';
   import { bankingLimits } from '#features/banks/device/messages.ts';
-  import type { Orders } from '#ui/panels/facilitator/orders.ts';
   import Sheet from '#ui/base/kit/Sheet.svelte';
   import type { SplitView } from '#ui/screens/lobby/split.ts';
+  import { openBanks, type BanksController } from './controller.ts';
   import ProtocolChoices from './ProtocolChoices.svelte';
   import type { Offered } from './view.ts';
 
   /** Splits a lobby into two banks. */
   interface Props {
+    readonly controller: BanksController;
     readonly split: SplitView;
-    readonly onOpen: Orders['openBanks'];
+    readonly onStart: (() => void) | undefined;
     readonly onClose: () => void;
   }
-  const { split, onOpen, onClose }: Props = $props();
+  const { controller, split, onStart, onClose }: Props = $props();
   let protocols = $state<[Offered, Offered]>(['raft', 'raft']);
 
   function open() {
     const owners = split.drawable.slice(0, bankingLimits.peopleMax);
-    void onOpen(owners, { protocols: [...protocols], game: firstGame });
+    onStart?.();
+    void openBanks(controller, owners, { protocols: [...protocols], game: firstGame });
     onClose();
   }
 </script>

@@ -7,12 +7,15 @@ import { RoomBanking } from '#features/banks/in-room.ts';
 import type { Visit } from '#runtime/room/entry/room-entry.ts';
 import { firstChoice } from '#ui/panels/epoch/choice.ts';
 import type { Orders } from '#ui/panels/facilitator/orders.ts';
+import type { ActivityInstance } from '#ui/screens/room/activity.svelte.ts';
+import type { BanksController } from './controller.ts';
 import { offered, phoneViewOf, turnScene, type BanksTable, type BanksView } from './view.ts';
 
 /** A bank waits this long for its people, in ms. One who comes later has an account, but no seat. */
 const gatherMs = 10_000;
 
-export class BanksInRoom implements BanksTable {
+export class BanksInRoom implements BanksTable, ActivityInstance<BanksOrder> {
+  readonly #controller: BanksController;
   readonly #visit: Visit;
   readonly #home: Visit;
   readonly #orders: Orders;
@@ -22,9 +25,11 @@ export class BanksInRoom implements BanksTable {
   /** When this tab began to wait for its group; `null` while it starts the cluster. */
   #waitsSince: number | null;
 
-  constructor(visit: Visit, orders: Orders, order: BanksOrder) {
+  constructor(controller: BanksController, order: BanksOrder) {
+    const { visit, owner, orders } = controller;
+    this.#controller = controller;
     this.#visit = visit;
-    this.#home = visit.home ?? visit;
+    this.#home = owner;
     this.#orders = orders;
     this.#order = order;
     this.#waitsSince = visit.session.options.clock.now();
@@ -72,20 +77,19 @@ export class BanksInRoom implements BanksTable {
   };
 
   readonly lead = (change: (game: BankGame) => BankGame): void =>
-    void this.#home.facilitator.changeBanks((order) => ({ ...order, game: change(order.game) }));
+    void this.#controller.set((order) => order && { ...order, game: change(order.game) });
 
   /** Makes this tab the hub. It has another time, so the accounts begin anew. */
   readonly takeOver = (): void => {
     const { id, options } = this.#home.session;
     const here = { tab: id, startedAt: options.clock.wallClock() };
-    void this.#home.facilitator.changeBanks(({ game, ...order }) => ({
-      ...order,
-      ...here,
-      game: { ...game, ledger: game.ledger + 1 },
-    }));
+    void this.#controller.set(
+      (order) =>
+        order && { ...order, ...here, game: { ...order.game, ledger: order.game.ledger + 1 } },
+    );
   };
 
-  follow(order: BanksOrder): void {
+  update(order: BanksOrder): void {
     this.#order = order;
     this.#banking.follow(order);
     this.#changes++;

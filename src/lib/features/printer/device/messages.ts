@@ -3,6 +3,8 @@ import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Frozen } from '#protocols/shared/contract/summary.ts';
+import type { ActivityMessage } from '#runtime/room/activity.ts';
+import { senders } from '#runtime/room/guard/rule.ts';
 import { linesPerPage, paperLinesMax } from '#features/printer/program/paper.ts';
 
 export const printingLimits = {
@@ -105,15 +107,31 @@ export const emptyBoard: PrinterBoard = {
   ignored: null,
 };
 
-/** `printer`: the `id` of the order that the sender follows. */
-export const printingMessageSchemas = [
-  v.strictObject({ type: v.literal('printerSlip'), printer: integerSchema, slip: slipSchema }),
-  v.strictObject({ type: v.literal('printerBoard'), printer: integerSchema, board: boardSchema }),
-] as const;
-export type PrintingMessage = Of<(typeof printingMessageSchemas)[number]>;
+const { all, facilitators } = senders;
 
-export const isPrintingMessage = (message: { readonly type: string }): message is PrintingMessage =>
-  printingMessageSchemas.some(({ entries }) => entries.type.literal === message.type);
+/**
+ * `printer`: the `id` of the order that the sender follows. A desk with a fast clock prints ten lines a second, and the
+ * board goes out at most four times.
+ */
+export const printingMessages = [
+  {
+    schema: v.strictObject({
+      type: v.literal('printerSlip'),
+      printer: integerSchema,
+      slip: slipSchema,
+    }),
+    rule: { from: all, kB: 0.6, rate: [30, 18], travels: 'to one' },
+  },
+  {
+    schema: v.strictObject({
+      type: v.literal('printerBoard'),
+      printer: integerSchema,
+      board: boardSchema,
+    }),
+    rule: { from: facilitators, kB: 8, rate: [10, 80], travels: 'to all' },
+  },
+] as const;
+export type PrintingMessage = ActivityMessage<typeof printingMessages>;
 
 /** What a person does at a desk. */
 export type DeskOrder =

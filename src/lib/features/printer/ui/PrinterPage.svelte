@@ -3,6 +3,7 @@
   import Choice from '#ui/base/kit/Choice.svelte';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import { setSubject } from '#ui/base/kit/glossary/subject.ts';
+  import { printerDictionary } from './glossary.ts';
   import GamePage from '#ui/base/site/GamePage.svelte';
   import { PrinterAlone } from './alone.svelte.ts';
   import PrinterTable from './PrinterTable.svelte';
@@ -10,7 +11,7 @@
   /** The printer alone. The programs are the same under every protocol with a log. */
   const offered: readonly ProtocolName[] = ['raft', 'zab', 'pbft'];
   let protocol = $state<ProtocolName>('raft');
-  setSubject(() => 'programs');
+  setSubject(() => printerDictionary);
 
   async function open(name: ProtocolName): Promise<PrinterAlone> {
     const harness = await protocolNamed(name).harness();

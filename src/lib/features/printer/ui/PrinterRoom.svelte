@@ -1,16 +1,20 @@
 <script lang="ts">
-  import type { Snippet } from 'svelte';
-  import type { RoomSession } from '#runtime/room/session.ts';
-  import type { Orders } from '#ui/panels/facilitator/orders.ts';
+  import type {
+    PrinterOrder,
+    PrinterSwitches as Switches,
+  } from '#features/printer/device/messages.ts';
+  import type { ActivityScreenProps } from '#ui/screens/room/activity.svelte.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import { setSubject } from '#ui/base/kit/glossary/subject.ts';
+  import { printerDictionary } from './glossary.ts';
   import Sheet from '#ui/base/kit/Sheet.svelte';
   import Slide from '#ui/cluster/stage/Slide.svelte';
   import DeskPanel from './DeskPanel.svelte';
   import PrinterPicture from './PrinterPicture.svelte';
   import PrinterSwitches from './PrinterSwitches.svelte';
   import { roomView } from './room-view.ts';
-  import type { PrintingSlot } from './slot.svelte.ts';
+  import { openPrinter } from './controller.ts';
+  import type { PrinterInRoom } from './in-room.svelte.ts';
   import {
     guardWords,
     holdersSentence,
@@ -20,19 +24,13 @@
   } from './view.ts';
 
   /** A room with a printer, outside lessons: on a phone the desk and the paper, on a wall only the paper. */
-  interface Props extends Record<'corner' | 'notes' | 'tools', Snippet> {
-    readonly session: RoomSession;
-    readonly printer: PrintingSlot;
-    readonly orders: Pick<Orders, 'openPrinter' | 'switchPrinter' | 'closePrinter'>;
-    readonly isWall: boolean;
-  }
-  const { session, printer, orders, isWall, corner, notes, tools }: Props = $props();
-  setSubject(() => 'programs');
+  const { controller, frame }: ActivityScreenProps<PrinterOrder, PrinterInRoom> = $props();
+  const { session } = $derived(controller.visit);
+  const isWall = $derived(frame?.isWall ?? false);
+  setSubject(() => printerDictionary);
 
-  const { board, desk, people, rate, problem, isFacilitator } = $derived(
-    roomView(session, printer),
-  );
-  const switches = $derived(printer.order ?? ({ guard: 'lock', waitsAtRandom: true } as const));
+  const { board, desk, people, rate, problem, isFacilitator } = $derived(roomView(controller));
+  const switches = $derived(controller.config ?? ({ guard: 'lock', waitsAtRandom: true } as const));
   const late = $derived(lateLineSentence(board, people));
   const isUnused = $derived(board.paper.pages === 0 && board.beliefs.length === 0);
   const headline = $derived(
@@ -42,8 +40,8 @@
 
   const actions: DeskActions = {
     perform(what) {
-      printer.printing?.desk?.perform(what);
-      printer.changes++;
+      controller.instance?.desk?.perform(what);
+      controller.instance?.refresh();
     },
     setRate(rate) {
       const { controls } = session;
@@ -51,16 +49,19 @@
         type: 'setDevice',
         device: { clock: { ...controls.device.clock, rate } },
       });
-      printer.changes++;
+      controller.instance?.refresh();
     },
   };
+
+  const setSwitches = (change: Partial<Switches>) =>
+    controller.set((order) => order && { ...order, ...change });
 </script>
 
-<Slide {isWall} {notes}>
+<Slide {isWall} {...frame && { notes: frame.notes }}>
   {#snippet head()}
     <h1>The printer</h1>
     <p class="soft">· {guardWords[switches.guard].title}</p>
-    {@render corner()}
+    {@render frame?.corner()}
   {/snippet}
   {#if isWall}
     <PrinterPicture {board} {people} isWall />
@@ -87,20 +88,20 @@
         Printer
       </button>
     {/if}
-    {@render tools()}
+    {@render frame?.tools()}
   {/snippet}
 </Slide>
 
 {#if isSetting}
   <Sheet title="Printer" onClose={() => (isSetting = false)}>
-    <PrinterSwitches {switches} onChange={orders.switchPrinter} />
+    <PrinterSwitches {switches} onChange={setSwitches} />
     <div class="wrap">
-      <button type="button" onclick={() => orders.openPrinter(switches.guard)}>
-        {printer.order?.tab === session.id
+      <button type="button" onclick={() => openPrinter(controller, switches.guard)}>
+        {controller.config?.tab === session.id
           ? 'Start again with new paper'
           : 'Move the printer to this tab'}
       </button>
-      <button type="button" onclick={orders.closePrinter}>Put the printer away</button>
+      <button type="button" onclick={() => controller.set(() => null)}>Put the printer away</button>
     </div>
   </Sheet>
 {/if}

@@ -1,18 +1,16 @@
 <script lang="ts">
-  import type { RoomSession } from '#runtime/room/session.ts';
+  import type { PrinterController } from './controller.ts';
   import PrinterPicture from './PrinterPicture.svelte';
   import { roomView } from './room-view.ts';
-  import type { PrintingSlot } from './slot.svelte.ts';
 
   /** The live picture of a lesson about the printer, in a room. */
   interface Props {
-    readonly session: RoomSession;
-    readonly printer: PrintingSlot;
+    readonly controller: PrinterController;
     readonly only: 'paper' | 'sessions';
     readonly isWall: boolean;
   }
-  const { session, printer, only, isWall }: Props = $props();
-  const { board, desk, people } = $derived(roomView(session, printer));
+  const { controller, only, isWall }: Props = $props();
+  const { board, desk, people } = $derived(roomView(controller));
   const watches = $derived(
     desk?.watch && !isWall ? [{ title: 'By your own watch', here: desk.watch.here }] : [],
   );

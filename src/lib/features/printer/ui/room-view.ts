@@ -4,33 +4,32 @@ import { isolated } from '#protocols/shared/contract/words.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { Scene } from '#runtime/hall/scene.ts';
 import { emptyBoard } from '#features/printer/device/messages.ts';
-import type { RoomSession } from '#runtime/room/session.ts';
-import type { PrintingSlot } from './slot.svelte.ts';
+import type { PrinterController } from './controller.ts';
 import { holdersSentence, paperSentence, scenePaperOf, type PrintingPeople } from './view.ts';
 
-/** A `$derived` that calls this follows the slot. */
-export function roomView(session: RoomSession, slot: PrintingSlot) {
-  const { printing } = slot;
-  void slot.changes;
+/** A `$derived` that calls this follows the printer. */
+export function roomView(controller: PrinterController) {
+  const { instance, visit } = controller;
+  const { session } = visit;
   const seats = session.run?.membership.voters ?? [];
   const people: PrintingPeople = {
     seats,
-    all: [...seats, ...session.gossip.members.present().map(({ id }) => id)],
+    all: [...seats, ...session.members.present().map(({ id }) => id)],
     nameOf: (id) => isolated(session.moderation.nameOf(id)),
   };
   return {
-    board: printing?.board ?? emptyBoard,
-    desk: printing?.desk?.view ?? null,
+    board: instance?.board ?? emptyBoard,
+    desk: instance?.desk?.view ?? null,
     people,
     rate: session.controls.device.clock.rate,
     isFacilitator: session.isFacilitator,
-    problem: problemOf(session, slot, people),
+    problem: problemOf(controller, people),
   };
 }
 
 /** What the hall sees of the printer. */
-export function hallSceneOf(session: RoomSession, slot: PrintingSlot): Scene {
-  const { board, people, problem } = roomView(session, slot);
+export function hallSceneOf(controller: PrinterController): Scene {
+  const { board, people, problem } = roomView(controller);
   return {
     seats: [],
     cuts: [],
@@ -44,12 +43,13 @@ export function hallSceneOf(session: RoomSession, slot: PrintingSlot): Scene {
 }
 
 /** Empty if there is none. */
-function problemOf({ run }: RoomSession, slot: PrintingSlot, { nameOf }: PrintingPeople): string {
-  const { printing, order, hasFailed } = slot;
-  if (hasFailed) return 'The printer did not load. Check your network, and reload.';
+function problemOf(controller: PrinterController, { nameOf }: PrintingPeople): string {
+  const { instance, config: order, hasFailed, visit } = controller;
+  const { run } = visit.session;
+  if (hasFailed) return controller.failureText;
   if (run && !hasLog(protocolNamed(run.genesis.protocol))) {
     return 'This protocol has no log, so it cannot keep a lock.';
   }
-  const isSilent = order && printing?.isPrinterSilent;
+  const isSilent = order && instance?.isPrinterSilent;
   return isSilent ? `The printer in the tab of ${nameOf(order.tab)} does not answer.` : '';
 }

@@ -7,21 +7,15 @@ import type { Agenda, AgendaItem } from '#features/workshop/lessons/agenda.ts';
 import { lessonOf } from '#features/workshop/lessons/content/index.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
-import { defaultProtocol } from '#protocols/registry.ts';
 import type { Ballots } from '#features/workshop/lessons/votes/ballots.ts';
-import {
-  castOf,
-  isLie,
-  peopleWithoutWipe,
-  wipesDisks,
-} from '#features/workshop/lessons/roles/cast.ts';
+import { castOf, peopleWithoutWipe, wipesDisks } from '#features/workshop/lessons/roles/cast.ts';
 import {
   Conductor,
   noProgress,
   type ConductorInput,
 } from '#features/workshop/lessons/conductor.ts';
 import { firstRun, runAgain } from '#features/workshop/lessons/moves.ts';
-import type { Lesson, LessonCluster } from '#features/workshop/lessons/lesson.ts';
+import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import {
   lessonLimits,
   type LessonPage,
@@ -34,8 +28,6 @@ import {
   type Workshop,
 } from '#features/workshop/lessons/messages.ts';
 import {
-  actionsOf,
-  lessonClusterOf,
   hasCards,
   isAsking,
   isRunning,
@@ -47,16 +39,16 @@ import {
 } from '#features/workshop/lessons/run.ts';
 import { withoutPastScenes } from '#features/workshop/lessons/scenes/past-scenes.ts';
 import type { Scene } from '#runtime/hall/scene.ts';
-import {
-  areRolesSecret,
-  publicRun,
-  secretSeatsOf,
-} from '#features/workshop/lessons/roles/secret-roles.ts';
+import { areRolesSecret, publicRun } from '#features/workshop/lessons/roles/secret-roles.ts';
 import { countsOf, unfinishedRecord } from '#features/workshop/lessons/votes/voting.ts';
 import type { Visit } from '#runtime/room/entry/room-entry.ts';
-import type { Orders } from '#ui/panels/facilitator/orders.ts';
-import type { PrintingSlot } from '#features/printer/ui/slot.svelte.ts';
 import { chosen, type LessonChoice } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
+import {
+  printerBoardOf,
+  startDefaultCluster,
+  startLessonCluster,
+  type ClusterControls,
+} from './cluster-setup.ts';
 import type { LessonSeals } from './envelopes.ts';
 import { SeatTurns } from './seat-turns.ts';
 import type { VoteCounter } from './vote-counter.ts';
@@ -81,9 +73,7 @@ export const upcoming = ({
 const withoutEarlier = ({ earlier: _earlier, ...workshop }: Workshop): Workshop => workshop;
 
 /** What lessons need of the facilitator's screen. */
-export interface FacilitatorScreen {
-  readonly orders: Orders;
-  readonly printer: Pick<PrintingSlot, 'printing'>;
+export interface FacilitatorScreen extends ClusterControls {
   setProblem(problem: string): void;
 }
 
@@ -304,14 +294,7 @@ export class Conducting {
   /** Gives everybody a seat in a new epoch of the default protocol, and all controls. */
   leave(): void {
     void this.#inTurn(async () => {
-      const { orders } = this.#screen;
-      await Promise.all([
-        orders.healAll(),
-        orders.chooseProtocol(defaultProtocol),
-        orders.chooseProfile('wifi'),
-      ]);
-      await this.#setPrinter(undefined);
-      await orders.start();
+      await startDefaultCluster(this.#visit.session, this.#screen);
       await this.#visit.facilitator.conductLessons(null);
     });
   }
@@ -332,7 +315,7 @@ export class Conducting {
     const conductor = this.#conductor;
     this.#count(ms);
     if (!conductor) return this.#silent.clear();
-    for (const { id } of session.gossip.members.present())
+    for (const { id } of session.members.present())
       this.#silent.set(id, (this.#silent.get(id) ?? 0) + ms);
     this.#findVoters(ms);
     const isWaiting = session.freeze.frozen || this.workshop.earlier !== undefined;
@@ -348,7 +331,7 @@ export class Conducting {
       const isEarly = hasCards(lesson) && isAsking(run);
       if (isEarly) return;
       this.#isStartingCluster = true;
-      void this.#inTurn(() => this.#startCluster(conductor)).then(() => {
+      void this.#inTurn(() => startLessonCluster(session, this.#screen, conductor)).then(() => {
         this.#isStartingCluster = false;
       });
     } else if (run.epoch < (session.run?.genesis.epoch ?? 0)) {
@@ -427,7 +410,7 @@ export class Conducting {
   }
 
   get #present() {
-    return this.#visit.session.gossip.members
+    return this.#visit.session.members
       .present()
       .filter(({ id }) => (this.#silent.get(id) ?? 0) < silentMs);
   }
@@ -471,30 +454,9 @@ export class Conducting {
     });
   }
 
-  async #startCluster(conductor: Conductor): Promise<void> {
-    const { lesson, run } = conductor;
-    const { orders } = this.#screen;
-    const { session } = this.#visit;
-    const cluster = lessonClusterOf(lesson, run);
-    const { protocol, pace: profile = 'wifi', bug = null, switches = [] } = cluster;
-    const seats = secretSeatsOf(lesson, run);
-    // A new bot proves its key a moment later.
-    if (seats.some((id) => id !== session.id && !session.relays.keyOf(id))) return;
-    if (!session.charter?.lies && actionsOf(lesson).some(isLie)) await orders.allowLies(true);
-    await orders.healAll();
-    await this.#setPrinter(cluster.printer);
-    await orders.newEpoch({ protocol, profile, seats, state: 'empty', bug, switches });
-    if (lessonClusterOf(lesson, conductor.run) === cluster)
-      conductor.started(session.run?.genesis.epoch ?? 0);
-  }
-
-  async #setPrinter(guard: LessonCluster['printer']): Promise<void> {
-    if (guard) await this.#screen.orders.openPrinter(guard);
-    else if (this.#visit.session.charter?.printer) await this.#screen.orders.closePrinter();
-  }
-
   #surroundings(): ConductorInput {
-    const { forensics, charter } = this.#visit.session;
+    const { session } = this.#visit;
+    const { forensics } = session;
     const cast = this.workshop.run?.cast.map(({ id }) => id) ?? [];
     return {
       voters: this.#voters,
@@ -505,7 +467,7 @@ export class Conducting {
       ),
       wiped: cast.filter((id) => forensics.declarationOf(id).lostDisk),
       isForked: Boolean(forensics.cases?.fork),
-      board: (charter?.printer && this.#screen.printer.printing?.board) ?? undefined,
+      board: printerBoardOf(session, this.#screen),
       now: this.#now,
     };
   }

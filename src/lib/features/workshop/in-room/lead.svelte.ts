@@ -11,9 +11,10 @@ import {
   type LecturerCommand,
   type SentCommand,
 } from '#features/workshop/lessons/commands.ts';
+import type { LessonMessage } from '#features/workshop/lessons/messages.ts';
+import { lessonChannelOf } from '#features/workshop/activity.ts';
 import type { Visit } from '#runtime/room/entry/room-entry.ts';
 import { OpenQuestions } from '#runtime/room/questions.ts';
-import type { SessionNews } from '#runtime/room/session.ts';
 import type { Conducting } from './conducting.ts';
 import type { LessonSeals } from './envelopes.ts';
 import { Obeying } from './obeying.ts';
@@ -90,7 +91,7 @@ export class Lead {
 
   /** @param conducting `null` unless this member is a facilitator */
   tick(conducting: Conducting | null): void {
-    const { id, facilitators, gossip, options } = this.#visit.session;
+    const { id, facilitators, attendance, members, options } = this.#visit.session;
     if (conducting !== (this.#own?.conducting ?? null))
       this.#own = conducting && { conducting, obeying: new Obeying(this.#visit, conducting) };
     if (!this.#own) {
@@ -100,35 +101,39 @@ export class Lead {
     const now = options.clock.now();
     const isOwner = this.owner === id;
     this.isConnected = isOwner || now - this.#heardAt < lostMs;
-    this.isOwnerGone = !this.isConnected && !gossip.attendance.isHere(this.owner);
+    this.isOwnerGone = !this.isConnected && !attendance.isHere(this.owner);
     if (!isOwner) return;
     const { desk } = this.#own.obeying;
     const isNew = !isSame(desk, this.desk);
     if (isNew) this.desk = desk;
     if (!isNew && now - this.#toldAt < repeatMs) return;
     this.#toldAt = now;
-    for (const { id: member } of gossip.members.present())
+    for (const { id: member } of members.present())
       if (member !== id && facilitators.includes(member))
-        gossip.say(member, { type: 'lessonDesk', desk });
+        lessonChannelOf(this.#visit.session).send(member, { type: 'lessonDesk', desk });
   }
 
   /** The guard has checked that a facilitator sent it. */
-  receive(news: SessionNews): void {
-    const { gossip, options } = this.#visit.session;
-    if (news.type === 'lessonDesk' && news.from === this.owner && this.#own) {
+  receive(from: MemberId, message: LessonMessage): void {
+    const { options } = this.#visit.session;
+    if (message.type === 'lessonDesk' && from === this.owner && this.#own) {
       this.#heardAt = options.clock.now();
       this.isConnected = true;
       this.isOwnerGone = false;
-      if (!isSame(news.desk, this.desk)) this.desk = news.desk;
-      this.#own.obeying.follow(news.desk);
-      this.#followHall(news.from, news.desk);
+      if (!isSame(message.desk, this.desk)) this.desk = message.desk;
+      this.#own.obeying.follow(message.desk);
+      this.#followHall(from, message.desk);
     }
-    if (news.type === 'lessonObeyed') this.#answers.answer(news.id, news);
-    if (news.type !== 'lessonCommand') return;
-    const sent = this.#own && this.#envelopes.openCommand(news.from, news.command);
+    if (message.type === 'lessonObeyed') this.#answers.answer(message.id, message);
+    if (message.type !== 'lessonCommand') return;
+    const sent = this.#own && this.#envelopes.openCommand(from, message.command);
     if (!sent) return;
     const refusal = this.owner === this.#visit.session.id ? this.#obeyNow(sent) : 'elsewhere';
-    gossip.say(news.from, { type: 'lessonObeyed', id: news.id, refusal });
+    lessonChannelOf(this.#visit.session).send(from, {
+      type: 'lessonObeyed',
+      id: message.id,
+      refusal,
+    });
   }
 
   /** Guests of the hall talk only with its host. With its word, *People* works on a remote as it does there. */
@@ -169,7 +174,7 @@ export class Lead {
     if (!sealed) return 'silent';
     const id = ++this.#lastId;
     const message = { type: 'lessonCommand', id, command: sealed } as const;
-    const send = (): void => this.#visit.session.gossip.say(owner, message);
+    const send = (): void => lessonChannelOf(this.#visit.session).send(owner, message);
     const answer = await this.#answers.ask(id, { send, waitMs: lostMs });
     return answer ? answer.refusal : 'silent';
   }

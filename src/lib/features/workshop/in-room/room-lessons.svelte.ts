@@ -4,6 +4,7 @@
  * another conductor need nothing else.
  */
 import * as v from 'valibot';
+import { lessonChannelOf } from '#features/workshop/activity.ts';
 import type { Agenda } from '#features/workshop/lessons/agenda.ts';
 import { lessonNamed, lessonOf } from '#features/workshop/lessons/content/index.ts';
 import { replicaIdSchema } from '#protocols/shared/contract/client.ts';
@@ -17,6 +18,7 @@ import {
   memorySchema,
   workshopSchema,
   type Best,
+  type LessonMessage,
   type LessonRecord,
   type LessonReport,
   type LessonRun,
@@ -28,7 +30,6 @@ import { shownVerdict, type PublicView } from '#features/workshop/lessons/public
 import { withNames } from '#features/workshop/lessons/run.ts';
 import { areRolesSecret, withCard } from '#features/workshop/lessons/roles/secret-roles.ts';
 import type { Visit } from '#runtime/room/entry/room-entry.ts';
-import type { SessionNews } from '#runtime/room/session.ts';
 import type { TimerHandle } from '#runtime/tab/clock.ts';
 import { noteFinished } from '#features/workshop/ui/learn/standing.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
@@ -131,9 +132,12 @@ export class RoomLessons implements LessonActions {
     this.#replica = tabReplica(session, {
       noted: (event) => this.#participant?.note(event),
       wipe: () => void this.#wipe(),
-      desk: () => screen.printer.printing?.desk ?? null,
+      desk: () => screen.activities.printer.instance?.desk ?? null,
     });
-    const stop = session.listen((news) => this.#onSessionNews(news));
+    const stops = [
+      session.listen(({ type }) => type === 'charter' && this.#tick()),
+      lessonChannelOf(session).listen((from, message) => this.#onMessage(from, message)),
+    ];
     this.isOn = session.conductor !== null;
     const loaded = Promise.all([seat.get(this.#key), this.#votes.load()]).then(([kept]) => {
       const parsed = v.safeParse(keptSchema, kept.ok ? kept.value : null);
@@ -141,7 +145,7 @@ export class RoomLessons implements LessonActions {
       this.#tick();
     });
     this.#stop = () => {
-      stop();
+      for (const stop of stops) stop();
       this.#votes.close();
       void loaded.then(() => (this.#kept = null));
     };
@@ -180,28 +184,27 @@ export class RoomLessons implements LessonActions {
     return `synod-lessons/${this.#visit.code}/${this.#visit.session.id}`;
   }
 
-  #onSessionNews(news: SessionNews): void {
-    if (news.type === 'lessonReport' && this.isConductor) {
-      const { from, report, version } = news;
+  #onMessage(from: MemberId, message: LessonMessage): void {
+    if (message.type === 'lessonReport' && this.isConductor) {
+      const { report, version } = message;
       const opened = typeof report === 'string' ? this.#opened(from, report) : report;
       if (opened) this.conducting?.onReport(from, opened);
       if (version !== this.#version) this.#sendWorkshop(from);
     }
-    if (news.type === 'lesson' && news.from === this.#visit.session.conductor) {
-      this.#progress = news.progress;
-      if (news.workshop && !(this.isGroup && hasItem(news.workshop))) {
-        this.#follow(news.from, news.workshop);
-        this.#adopt(news.workshop, news.version);
+    if (message.type === 'lesson' && from === this.#visit.session.conductor) {
+      this.#progress = message.progress;
+      if (message.workshop && !(this.isGroup && hasItem(message.workshop))) {
+        this.#follow(from, message.workshop);
+        this.#adopt(message.workshop, message.version);
       }
       this.#tick();
     }
-    if (news.type === 'lessonAgenda' && news.from === this.lead.owner) {
-      const agenda = this.conducting && this.#envelopes.openAgenda(news.from, news.sealed);
+    if (message.type === 'lessonAgenda' && from === this.lead.owner) {
+      const agenda = this.conducting && this.#envelopes.openAgenda(from, message.sealed);
       if (agenda) this.conducting?.followAgenda(agenda);
     }
-    if ('sealed' in news) this.#votes.receive(news.from, news);
-    this.lead.receive(news);
-    if (news.type === 'charter') this.#tick();
+    if ('sealed' in message) this.#votes.receive(from, message);
+    this.lead.receive(from, message);
   }
 
   /** A facilitator stores it, so that it has the results also after the lessons and a reload. */
@@ -221,11 +224,11 @@ export class RoomLessons implements LessonActions {
   }
 
   #sendWorkshop(to: MemberId): void {
-    const { gossip, options } = this.#visit.session;
+    const { options } = this.#visit.session;
     const now = options.clock.now();
     if (now - (this.#answeredAt.get(to) ?? -Infinity) < workshopPauseMs) return;
     this.#answeredAt.set(to, now);
-    gossip.say(to, this.#message(this.workshop));
+    lessonChannelOf(this.#visit.session).send(to, this.#message(this.workshop));
     this.#votes.remind(to);
     this.#shared.remind(to);
   }
@@ -303,7 +306,7 @@ export class RoomLessons implements LessonActions {
   }
 
   #conduct(conducting: Conducting, ms: number): void {
-    const { gossip, options, id } = this.#visit.session;
+    const { options, id } = this.#visit.session;
     conducting.tick(ms);
     const { workshop, progress } = conducting;
     const isNew =
@@ -318,7 +321,7 @@ export class RoomLessons implements LessonActions {
       this.#adopt(conducting.publicWorkshop(), now === this.#version ? now + 1 : now);
     }
     if (this.#isDue(this.#message(null)))
-      gossip.tellAll(this.#message(isNew ? this.workshop : null));
+      lessonChannelOf(this.#visit.session).broadcast(this.#message(isNew ? this.workshop : null));
   }
 
   /** After a reload, the keys of the players arrive one by one. */
@@ -350,7 +353,7 @@ export class RoomLessons implements LessonActions {
     const view =
       earlier && shown ? viewWithNames(earlierView(shown, earlier, best), this.nameOf) : present;
     const role =
-      lesson && known && participant && session.gossip.wantsSeat && !earlier
+      lesson && known && participant && session.presence.wantsSeat && !earlier
         ? ownPart(lesson, known, participant)
         : null;
     const own = view && role && partWithNames(role, this.#votes.answerIn(view), this.nameOf);
@@ -390,13 +393,13 @@ export class RoomLessons implements LessonActions {
   }
 
   #report(conductor: MemberId, report: LessonReport): void {
-    const { gossip, id, isSecret } = this.#visit.session;
+    const { id, isSecret } = this.#visit.session;
     const message = { type: 'lessonReport', version: this.#version, report } as const;
     if (conductor === id) return this.conducting?.onReport(id, report);
     if (!this.#isDue(message)) return;
     const sent =
       isSecret && report.replica ? this.#envelopes.sealReport(conductor, report) : report;
-    if (sent) gossip.say(conductor, { ...message, report: sent });
+    if (sent) lessonChannelOf(this.#visit.session).send(conductor, { ...message, report: sent });
   }
 
   /** Names are looked up anew each time: the facilitator can change them. */

@@ -8,6 +8,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import type { HallHostNews } from '#runtime/hall/host.ts';
+import { lessonChannelOf } from '#features/workshop/activity.ts';
 import { ballotsSchema } from '#features/workshop/lessons/votes/ballots.ts';
 import {
   ownVotesSchema,
@@ -126,7 +127,7 @@ export class RoomVotes {
   }
 
   #send(conductor: MemberId, vote: Vote, now: number): void {
-    const { id, gossip } = this.#visit.session;
+    const { id } = this.#visit.session;
     if (conductor === id) return this.#onVote(id, vote);
     const isNew = vote !== this.#sent.vote;
     // An earlier, other answer may still be on its way. So each new one is sent, whatever was confirmed.
@@ -134,7 +135,8 @@ export class RoomVotes {
     if (now - this.#sent.at < (isNew ? changeMs : repeatMs)) return;
     this.#sent = { vote, at: now };
     const sealed = this.#envelopes.sealVote(conductor, vote);
-    if (sealed) gossip.say(conductor, { type: 'lessonVote', sealed });
+    if (sealed)
+      lessonChannelOf(this.#visit.session).send(conductor, { type: 'lessonVote', sealed });
   }
 
   #onMemberVote(from: MemberId, vote: Vote): void {
@@ -154,26 +156,26 @@ export class RoomVotes {
     const { session, hall } = this.#visit;
     for (const id of changed) {
       hall.tell(id, this.counter.ownOf(id));
-      if (session.gossip.members.get(id) && !session.isInHall(id)) this.#untold.add(id);
+      if (session.members.get(id) && !session.isInHall(id)) this.#untold.add(id);
     }
   }
 
   #tell(member: MemberId): void {
-    const { id, gossip } = this.#visit.session;
+    const { id } = this.#visit.session;
     if (member === id) return;
     const sealed = this.#envelopes.sealVote(member, this.counter.ownOf(member));
-    if (sealed) gossip.say(member, { type: 'lessonOwn', sealed });
+    if (sealed) lessonChannelOf(this.#visit.session).send(member, { type: 'lessonOwn', sealed });
   }
 
   #share(now: number): void {
-    const { id, facilitators, gossip } = this.#visit.session;
+    const { id, facilitators, members } = this.#visit.session;
     const { ballots } = this.counter;
-    for (const { id: member } of gossip.members.present()) {
+    for (const { id: member } of members.present()) {
       const isDue = member !== id && this.#shared.get(member) !== ballots.version;
       if (!isDue || !facilitators.includes(member)) continue;
       const sealed = this.#envelopes.sealBallots(member, ballots.stored);
       if (!sealed) continue;
-      gossip.say(member, { type: 'lessonBallots', sealed });
+      lessonChannelOf(this.#visit.session).send(member, { type: 'lessonBallots', sealed });
       this.#shared.set(member, ballots.version);
       this.#sharedAt = now;
     }

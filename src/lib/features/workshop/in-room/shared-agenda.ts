@@ -3,6 +3,7 @@
  * other facilitators alone, sealed: they show its notes, and can take over.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { lessonChannelOf } from '#features/workshop/activity.ts';
 import type { Agenda } from '#features/workshop/lessons/agenda.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import type { LessonSeals } from './envelopes.ts';
@@ -39,16 +40,16 @@ export class SharedAgenda {
 
   /** While this tab conducts: sends what is due. */
   share(agenda: Agenda): void {
-    const { id, facilitators, gossip, options } = this.#session;
+    const { id, facilitators, members, options } = this.#session;
     const now = options.clock.now();
-    for (const { id: member } of gossip.members.present()) {
+    for (const { id: member } of members.present()) {
       if (member === id || !facilitators.includes(member)) continue;
       const sent = this.#sent.get(member);
       const waitMs = sent?.agenda === agenda ? sent.againMs : pauseMs;
       if (sent && now - sent.at < waitMs) continue;
       const sealed = this.#envelopes.sealAgenda(member, agenda);
       if (!sealed) continue;
-      gossip.say(member, { type: 'lessonAgenda', sealed });
+      lessonChannelOf(this.#session).send(member, { type: 'lessonAgenda', sealed });
       this.#sent.set(member, { agenda, at: now, againMs: Math.min(2 * waitMs, pauseMsMax) });
     }
   }

@@ -5,6 +5,7 @@
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
 import { textSchema, type Frozen } from '#protocols/shared/contract/summary.ts';
+import { senders } from '#runtime/room/guard/rule.ts';
 import { agendaSchema } from './agenda.ts';
 
 /**
@@ -109,13 +110,29 @@ const deskSchema = v.strictObject({
 });
 export type Desk = Frozen<v.InferOutput<typeof deskSchema>>;
 
-export const commandMessageSchemas = [
-  v.strictObject({
-    type: v.literal('lessonCommand'),
-    id: integerSchema,
-    /** A {@link SentCommand}, packed and sealed. */
-    command: v.pipe(textSchema(800_080), v.regex(/^[\da-f]*$/)),
-  }),
-  v.strictObject({ type: v.literal('lessonObeyed'), id: integerSchema, refusal: refusalSchema }),
-  v.strictObject({ type: v.literal('lessonDesk'), desk: deskSchema }),
+const { facilitators } = senders;
+
+/** A command that starts an agenda contains it. The desk goes out at each tick and at each command. */
+export const commandMessages = [
+  {
+    schema: v.strictObject({
+      type: v.literal('lessonCommand'),
+      id: integerSchema,
+      /** A {@link SentCommand}, packed and sealed. */
+      command: v.pipe(textSchema(800_080), v.regex(/^[\da-f]*$/)),
+    }),
+    rule: { from: facilitators, kB: 801, rate: [10, 2_000], travels: 'to one' },
+  },
+  {
+    schema: v.strictObject({
+      type: v.literal('lessonObeyed'),
+      id: integerSchema,
+      refusal: refusalSchema,
+    }),
+    rule: { from: facilitators, kB: 0.1, rate: [20, 2], travels: 'to one' },
+  },
+  {
+    schema: v.strictObject({ type: v.literal('lessonDesk'), desk: deskSchema }),
+    rule: { from: facilitators, kB: 32, rate: [40, 100], travels: 'to one' },
+  },
 ] as const;

@@ -7,8 +7,10 @@
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
 import { logTailMax, textSchema, type Frozen } from '#protocols/shared/contract/summary.ts';
+import type { ActivityMessage } from '#runtime/room/activity.ts';
+import { senders } from '#runtime/room/guard/rule.ts';
 import { agendaSchema, placeSchema, playedItemSchema } from './agenda.ts';
-import { commandMessageSchemas } from './commands.ts';
+import { commandMessages } from './commands.ts';
 import { replaySchema, sceneSchema } from '#runtime/hall/scene.ts';
 
 /** The seats in the order of the ring, and the newcomer. */
@@ -330,37 +332,61 @@ export const reportSchema = v.strictObject({
 });
 export type LessonReport = Of<typeof reportSchema>;
 
+const { all, facilitators } = senders;
+
 /**
  * `version` names the state of the workshop. The conductor sends that state to whoever reports another version.
- * Versions have no order: the charter says who conducts.
+ * Versions have no order: the charter says who conducts. A tab looks at its part five times a second.
  */
-export const lessonMessageSchemas = [
-  v.strictObject({
-    type: v.literal('lesson'),
-    version: integerSchema,
-    workshop: v.nullable(workshopSchema),
-    progress: progressSchema,
-  }),
-  v.strictObject({
-    type: v.literal('lessonReport'),
-    version: integerSchema,
-    /** A player seals it while roles are secret: in a large room, other tabs forward it. */
-    report: v.union([reportSchema, sealed(lessonLimits.sealedReportBytes)]),
-  }),
+export const lessonMessages = [
+  {
+    schema: v.strictObject({
+      type: v.literal('lesson'),
+      version: integerSchema,
+      workshop: v.nullable(workshopSchema),
+      progress: progressSchema,
+    }),
+    rule: { from: facilitators, kB: 512, rate: [25, 2_000], travels: 'to all' },
+  },
+  {
+    schema: v.strictObject({
+      type: v.literal('lessonReport'),
+      version: integerSchema,
+      /** A player seals it while roles are secret: in a large room, other tabs forward it. */
+      report: v.union([reportSchema, sealed(lessonLimits.sealedReportBytes)]),
+    }),
+    rule: { from: all, kB: 64, rate: [15, 200], travels: 'to one' },
+  },
   // These are sealed for their receiver: a `Vote`, `OwnVotes`, and for another facilitator all ballots or the agenda.
-  v.strictObject({ type: v.literal('lessonVote'), sealed: sealed(lessonLimits.sealedVoteBytes) }),
-  v.strictObject({ type: v.literal('lessonOwn'), sealed: sealed(lessonLimits.sealedVoteBytes) }),
-  v.strictObject({
-    type: v.literal('lessonBallots'),
-    sealed: sealed(lessonLimits.sealedBallotsBytes),
-  }),
-  v.strictObject({
-    type: v.literal('lessonAgenda'),
-    sealed: sealed(lessonLimits.sealedAgendaBytes),
-  }),
-  ...commandMessageSchemas,
+  // A vote and its confirmation go out at most once in a look, and all ballots once a second.
+  {
+    schema: v.strictObject({
+      type: v.literal('lessonVote'),
+      sealed: sealed(lessonLimits.sealedVoteBytes),
+    }),
+    rule: { from: all, kB: 0.4, rate: [15, 6], travels: 'to one' },
+  },
+  {
+    schema: v.strictObject({
+      type: v.literal('lessonOwn'),
+      sealed: sealed(lessonLimits.sealedVoteBytes),
+    }),
+    rule: { from: facilitators, kB: 0.4, rate: [15, 6], travels: 'to one' },
+  },
+  {
+    schema: v.strictObject({
+      type: v.literal('lessonBallots'),
+      sealed: sealed(lessonLimits.sealedBallotsBytes),
+    }),
+    rule: { from: facilitators, kB: 801, rate: [4, 2_000], travels: 'to one' },
+  },
+  {
+    schema: v.strictObject({
+      type: v.literal('lessonAgenda'),
+      sealed: sealed(lessonLimits.sealedAgendaBytes),
+    }),
+    rule: { from: facilitators, kB: 801, rate: [4, 2_000], travels: 'to one' },
+  },
+  ...commandMessages,
 ] as const;
-export type LessonMessage = Of<(typeof lessonMessageSchemas)[number]>;
-
-export const isLessonMessage = (message: { readonly type: string }): message is LessonMessage =>
-  lessonMessageSchemas.some(({ entries }) => entries.type.literal === message.type);
+export type LessonMessage = ActivityMessage<typeof lessonMessages>;

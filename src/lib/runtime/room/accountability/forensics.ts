@@ -30,7 +30,7 @@ import {
   type Declaration,
   type RoomMessage,
 } from '../messages.ts';
-import type { SessionNews } from '../session.ts';
+import type { SessionNews } from '../session-events.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
 
 /** Lies that the screen of a lying replica remembers. */

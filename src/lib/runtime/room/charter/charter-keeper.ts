@@ -26,11 +26,12 @@ import {
   isDelegationOf,
   signCharter,
   type SignedCharter,
-  signedCharterSchema,
+  signedCharterSchemaOf,
   signedOrderProblem,
   textSignerOf,
 } from './charter.ts';
 import { type CharterAndDoor, withoutRemoved } from './next-epoch.ts';
+import type { Activity } from '../activity.ts';
 import type { Seat } from '../seats/seats.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 import { SerialQueue } from '#runtime/tab/serial.ts';
@@ -53,6 +54,7 @@ export interface CharterKeeperOptions {
   /** Who opened the room. */
   readonly founder: MemberId;
   readonly clock: Pick<Clock, 'now'>;
+  readonly activities: readonly Activity[];
   /** Called when a charter outranks all earlier ones. The caller passes it on to everybody. */
   readonly heard: (signed: SignedCharter) => void;
   readonly adopted: (news: Adopted) => void;
@@ -114,7 +116,7 @@ export class CharterKeeper {
   async load(): Promise<void> {
     const kept = await this.#options.seat.get(recordKey(this.#options.code));
     if (!kept.ok || kept.value === undefined) return;
-    const parsed = v.safeParse(signedCharterSchema, kept.value);
+    const parsed = v.safeParse(signedCharterSchemaOf(this.#options.activities), kept.value);
     if (parsed.success) await this.offer(parsed.output);
   }
 

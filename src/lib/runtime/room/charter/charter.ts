@@ -39,8 +39,7 @@ import {
   type RosterSeat,
   switchesSchema,
 } from '../epoch/genesis.ts';
-import { banksOrderSchema } from '#features/banks/device/messages.ts';
-import { printerOrderSchema } from '#features/printer/device/messages.ts';
+import { activityConfigsSchemaOf, type Activity } from '../activity.ts';
 import { shareKeyProblem } from '../accountability/share-keys.ts';
 import { moderationSchema, noModeration } from '../moderation/orders.ts';
 import { splitSchema } from '../epoch/split.ts';
@@ -77,8 +76,9 @@ export type NextEpoch = v.InferOutput<typeof nextEpochSchema>;
 /** A guest may run a group, and must not get a text on its screens this way. */
 export const botNameSchema = v.pipe(v.string(), v.regex(/^Bot \d{1,3}$/));
 
-export const charterSchema = v.strictObject({
-  version: v.literal(7),
+/** All fields but `activities`, whose schema depends on the room's list. */
+const charterEntries = {
+  version: v.literal(8),
   room: roomFieldSchema,
   /** Settings of the next epoch, shown in the lobby. */
   profile: paceSchema,
@@ -105,8 +105,6 @@ export const charterSchema = v.strictObject({
    * lesson may hide the cluster.
    */
   conductor: v.nullable(replicaIdSchema),
-  /** Absent or `null` while the room has no printer. */
-  printer: v.exactOptional(v.nullable(printerOrderSchema)),
   /** Members without a person. `tab`: the member in whose tab the bot runs, and over whose links it is reached. */
   bots: v.pipe(
     v.array(v.strictObject({ id: replicaIdSchema, tab: replicaIdSchema, name: botNameSchema })),
@@ -118,16 +116,14 @@ export const charterSchema = v.strictObject({
   split: v.nullable(splitSchema),
   /** Only in the room of a group: the big room, for those who came here without it. */
   home: v.exactOptional(v.strictObject({ code: codeSchema, founder: replicaIdSchema })),
-  /** Absent or `null` unless the two groups of `split` are banks. */
-  banks: v.exactOptional(v.nullable(banksOrderSchema)),
   moderation: moderationSchema,
   /** How many changes of each facilitator this charter contains. So each can see that one of its own is missing. */
   changes: v.pipe(
     v.array(v.strictObject({ by: replicaIdSchema, count: integerSchema })),
     v.maxLength(1 + authorityLimits.deputiesMax),
   ),
-});
-export type Charter = v.InferOutput<typeof charterSchema>;
+};
+export type Charter = SignedCharter['charter'];
 
 /** The value after `count`, for the counters of a charter. It wraps, so that no deputy can use the numbers up. */
 export const countAfter = (count: number): number => (count < 2 ** 32 ? count + 1 : 1);
@@ -140,13 +136,18 @@ export function otherSide(sides: Sides | null, member: MemberId): readonly Membe
   return left.includes(member) ? right : right.includes(member) ? left : [];
 }
 
-export const signedCharterSchema = v.strictObject({ charter: charterSchema, order: orderSchema });
-export type SignedCharter = v.InferOutput<typeof signedCharterSchema>;
+/** The schema of a signed charter in a room with these activities. */
+export const signedCharterSchemaOf = (activities: readonly Activity[]) =>
+  v.strictObject({
+    charter: v.strictObject({ ...charterEntries, activities: activityConfigsSchemaOf(activities) }),
+    order: orderSchema,
+  });
+export type SignedCharter = v.InferOutput<ReturnType<typeof signedCharterSchemaOf>>;
 
 /** The charter of a room that has just been opened. */
 export function firstCharter(room: string): Charter {
   return {
-    version: 7,
+    version: 8,
     room,
     profile: 'wifi',
     protocol: defaultProtocol,
@@ -160,6 +161,7 @@ export function firstCharter(room: string): Charter {
     lies: true,
     recorded: true,
     conductor: null,
+    activities: {},
     bots: [],
     relayed: false,
     split: null,

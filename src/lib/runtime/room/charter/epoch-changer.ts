@@ -76,15 +76,15 @@ export class EpochChanger {
 
   /** Where the epoch ended; `null`: it goes on. */
   agreedEnd(run: EpochRun): EndReport | null {
-    return agreedEndOf(this.#session.gossip.ends, run, this.#session.id);
+    return agreedEndOf(this.#session.ends.reports, run, this.#session.id);
   }
 
   /** Orders the first or the next epoch. Resolves when the order is written, which may be before the epoch begins. */
   async order(plan: EpochPlan): Promise<OrderOutcome> {
     const session = this.#session;
-    const { charter, gossip } = session;
+    const { charter, shareKeys, keeper } = session;
     if (!charter) return { ok: false, error: 'The room is not open yet.' };
-    if (isSharing(plan.protocol, plan.switches)) await gossip.shareKeys.gather(plan.seats);
+    if (isSharing(plan.protocol, plan.switches)) await shareKeys.gather(plan.seats);
     const roster = plan.seats.map((id) => rosterSeat(session, id)).filter((seat) => seat !== null);
     const problem =
       rosterProblem(plan.protocol, roster.length, plan.switches) ??
@@ -106,7 +106,7 @@ export class EpochChanger {
         charter.bots.some((bot) => bot.id === id) ? id : [],
       );
       const next = { draft: { ...draft, createdAt: running.createdAt }, bots, toHall };
-      await gossip.keeper.order((now) => (hasGenesis(now, running) ? withNext(now, next) : {}));
+      await keeper.order((now) => (hasGenesis(now, running) ? withNext(now, next) : {}));
     }
     return this.#outcomeOf(running, draft);
   }
@@ -125,9 +125,9 @@ export class EpochChanger {
     genesis: Genesis,
     toHall: readonly MemberId[],
   ): Promise<void> {
-    const { id, gossip, options } = this.#session;
+    const { id, keeper, options } = this.#session;
     const signed = await signGenesis(genesis, options.seat.signer);
-    await gossip.keeper.orderWithDoor((now) =>
+    await keeper.orderWithDoor((now) =>
       hasGenesis(now.charter, running) ? withEpoch(now, signed, id, toHall) : {},
     );
   }
@@ -173,12 +173,12 @@ export class EpochChanger {
   }
 
   async #startNext(ended: Genesis, { draft }: NextEpoch, end: EndReport): Promise<void> {
-    const { id, gossip, options } = this.#session;
+    const { id, keeper, options } = this.#session;
     const genesis = { ...draft, carried: carriedFrom(ended, end) };
     const signed = await signGenesis(genesis, options.seat.signer);
     // Once the epoch has begun it may have writes, so a repeat of this change no longer yields to another plan.
     let hasBegun = false;
-    await gossip.keeper.orderWithDoor((now) => {
+    await keeper.orderWithDoor((now) => {
       const isWanted = hasBegun || isSame(now.charter.next?.draft, draft);
       return isWanted && hasGenesis(now.charter, ended) ? withEpoch(now, signed, id, []) : {};
     });
@@ -230,8 +230,8 @@ function draftOf(
 
 /** `null` if this tab does not know the member's key. */
 function rosterSeat(session: RoomSession, id: MemberId): RosterSeat | null {
-  const { run, charter, options, gossip, relays, id: own } = session;
-  const member = gossip.members.get(id);
+  const { run, charter, options, members, relays, id: own } = session;
+  const member = members.get(id);
   const shareKey = member?.shareKey ? { shareKey: member.shareKey } : {};
   const known = [...(charter?.next?.draft.roster ?? []), ...(run?.genesis.roster ?? [])];
   const seated = known.find((seat) => seat.id === id);

@@ -1,11 +1,10 @@
 /** The orders of a room's facilitators. Each is a new charter. In the tab of a guest they do nothing. */
-import type { BanksOrder } from '#features/banks/device/messages.ts';
-import type { PrinterOrder, PrinterSwitches } from '#features/printer/device/messages.ts';
 import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { withSwitch } from '#protocols/shared/contract/switches.ts';
 import type { PaceChoice } from '#protocols/shared/contract/timing.ts';
 import type { Door } from '#signaling/rules/authority.ts';
+import { configOf, withConfig, type Activity, type ConfigChange } from '../activity.ts';
 import { countAfter, type Charter, type Sides } from './charter.ts';
 import { EpochChanger } from './epoch-changer.ts';
 import { drawNames, type Moderate, moderatedMax } from '../moderation/orders.ts';
@@ -15,6 +14,9 @@ import type { Drawn } from '../epoch/split.ts';
 
 /** The code of a room that `runner` will run, and that is not open yet. */
 export type CodeFor = (runner: MemberId) => string;
+
+/** The members of each group. */
+export type Groups = readonly (readonly Drawn[])[];
 
 export class Facilitator {
   readonly epochs: EpochChanger;
@@ -43,7 +45,7 @@ export class Facilitator {
 
   /** Founder only: `member` may give all orders from now on, but cannot remove a facilitator or delegate. */
   delegate(member: MemberId): Promise<void> {
-    return this.#session.gossip.keeper.delegate((deputies) => [...deputies, member]);
+    return this.#session.keeper.delegate((deputies) => [...deputies, member]);
   }
 
   /**
@@ -51,10 +53,10 @@ export class Facilitator {
    * bots that have a seat stay until the next epoch, because the quorum may need them.
    */
   async withdraw(deputy: MemberId): Promise<void> {
-    const { gossip, run, founder } = this.#session;
+    const { keeper, run, founder } = this.#session;
     if (deputy === founder) return;
     const seated = run?.membership.members ?? [];
-    await gossip.keeper.delegate(
+    await keeper.delegate(
       (deputies) => deputies.filter((id) => id !== deputy),
       ({ bots }) => ({ bots: bots.filter(({ id, tab }) => tab !== deputy || seated.includes(id)) }),
     );
@@ -62,7 +64,7 @@ export class Facilitator {
 
   /** `change` is called again if another facilitator's order came between, so it must have no effects. */
   changeDoor(change: (before: Door) => Door): Promise<void> {
-    return this.#session.gossip.keeper.orderDoor(change);
+    return this.#session.keeper.orderDoor(change);
   }
 
   setProfile(profile: PaceChoice): Promise<void> {
@@ -94,13 +96,22 @@ export class Facilitator {
     return this.#order(() => ({ conductor }));
   }
 
-  /** `null` puts the printer away. */
-  setPrinter(printer: PrinterOrder | null): Promise<void> {
-    return this.#order(() => ({ printer }));
-  }
-
-  switchPrinter(change: Partial<PrinterSwitches>): Promise<void> {
-    return this.#order(({ printer }) => (printer ? { printer: { ...printer, ...change } } : {}));
+  /**
+   * Starts, changes or ends an activity.
+   *
+   * @param groups starts an activity of groups: the same order splits the room, as {@link split} does
+   */
+  setActivity<Config>(
+    activity: Activity<Config>,
+    change: ConfigChange<Config>,
+    groups?: Groups,
+  ): Promise<void> {
+    const split = groups && this.#splitInto(groups);
+    return this.#order((before) => {
+      const charter = split ? this.#withSplit(before, split) : before;
+      const config = change(configOf(charter, activity));
+      return { ...charter, activities: withConfig(charter.activities, activity, config) };
+    });
   }
 
   freeze(frozen: boolean): Promise<void> {
@@ -133,30 +144,9 @@ export class Facilitator {
   }
 
   /** Sends all drawn members to the rooms of their groups. The first member of each group runs its room. */
-  async split(
-    groups: readonly (readonly Drawn[])[],
-    banks: BanksOrder | null = null,
-  ): Promise<void> {
-    const drawn = groups.flatMap((members) =>
-      members[0] ? [{ code: this.#codeFor(members[0].id as MemberId), members: [...members] }] : [],
-    );
-    await this.#order(() => ({ split: { groups: drawn }, banks }));
-  }
-
-  /** Splits the room into two banks, with this tab as their hub. Accounts alternate between the banks. */
-  openBanks(owners: readonly Drawn[], plan: Pick<BanksOrder, 'protocols' | 'game'>): Promise<void> {
-    const groups = [0, 1].map((bank) => owners.filter((_, account) => account % 2 === bank));
-    const people = owners.map(({ id }) => id);
-    return this.split(groups, {
-      ...plan,
-      people,
-      tab: this.#session.id,
-      startedAt: this.#session.options.clock.wallClock(),
-    });
-  }
-
-  changeBanks(change: (banks: BanksOrder) => BanksOrder): Promise<void> {
-    return this.#order(({ banks }) => (banks ? { banks: change(banks) } : {}));
+  split(groups: Groups): Promise<void> {
+    const split = this.#splitInto(groups);
+    return this.#order((charter) => this.#withSplit(charter, split));
   }
 
   /** Names the big room of this group. */
@@ -166,7 +156,22 @@ export class Facilitator {
 
   /** Calls everybody back to this room. */
   callBack(): Promise<void> {
-    return this.#order(() => ({ split: null, banks: null }));
+    return this.#order((charter) => this.#withSplit(charter, null));
+  }
+
+  #splitInto(groups: Groups): Charter['split'] {
+    const drawn = groups.flatMap((members) =>
+      members[0] ? [{ code: this.#codeFor(members[0].id as MemberId), members: [...members] }] : [],
+    );
+    return { groups: drawn };
+  }
+
+  /** The activities of the earlier groups end. */
+  #withSplit(charter: Charter, split: Charter['split']): Charter {
+    const activities = this.#session.options.activities
+      .filter(({ scope }) => scope === 'groups')
+      .reduce((configs, ended) => withConfig(configs, ended, null), charter.activities);
+    return { ...charter, split, activities };
   }
 
   /**
@@ -183,10 +188,10 @@ export class Facilitator {
 
   /** Two newcomers may draw the same name. The charter says who was first, so that all screens agree. */
   #drawForNewcomers(): void {
-    const { charter, gossip } = this.#session;
+    const { charter, members } = this.#session;
     const drawn = new Set(charter?.moderation.drawn);
     if (drawn.size === 0 || drawn.size >= moderatedMax || this.#isDrawing) return;
-    const people = gossip.members.present().map(({ id }) => id);
+    const people = members.present().map(({ id }) => id);
     if (people.every((id) => drawn.has(id))) return;
     this.#isDrawing = true;
     const drawing = this.moderate((before) => (before.drawn ? drawNames(people)(before) : {}));
@@ -194,6 +199,6 @@ export class Facilitator {
   }
 
   #order(change: (charter: Charter) => Partial<Charter>): Promise<void> {
-    return this.#session.gossip.keeper.order(change);
+    return this.#session.keeper.order(change);
   }
 }

@@ -105,7 +105,7 @@ export class DoorKeeper {
 
   /** Approves guests who wait, or undoes removals. */
   admit(ids: readonly MemberId[]): Promise<void> {
-    const present = this.#session.gossip.members.present().map(({ id }) => id);
+    const present = this.#session.members.present().map(({ id }) => id);
     return this.#change((door) => {
       if (!door.hall) return withAdmitted(door, ids, present);
       const removed = door.removed.filter((id) => !ids.includes(id));

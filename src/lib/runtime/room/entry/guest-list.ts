@@ -50,7 +50,7 @@ export class GuestList {
   /** Brings the list up to date with what the session knows. */
   update(): void {
     const session = this.#session;
-    const { members } = session.gossip;
+    const { members } = session;
     const roster = session.run?.genesis.roster ?? [];
     const { admitted, removed } = session.door;
     // Another facilitator may have met people who are asleep now.
@@ -74,7 +74,7 @@ export class GuestList {
     const session = this.#session;
     const bots = new Set(session.charter?.bots.map(({ id }) => id));
     const guests = new Map(this.#guests.map((guest) => [guest.id, guest]));
-    for (const { id, name } of session.gossip.members.all()) {
+    for (const { id, name } of session.members.all()) {
       const before = guests.get(id);
       guests.set(id, {
         id,
@@ -88,7 +88,7 @@ export class GuestList {
 
   #noteAbsent(id: MemberId, name: string): void {
     const session = this.#session;
-    if (!session.gossip.members.get(id)) session.noteMember(id, { name, present: false });
+    if (!session.members.get(id)) session.noteMember(id, { name, present: false });
   }
 
   #store(): void {

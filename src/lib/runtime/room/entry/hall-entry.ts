@@ -24,7 +24,7 @@ export interface HallVisit {
 
 export interface HallEntryOptions extends Omit<
   EnterOptions,
-  'platform' | 'code' | 'rendezvous' | 'group'
+  'platform' | 'activities' | 'code' | 'rendezvous' | 'group'
 > {
   readonly platform: PagePlatform;
   /** Of the signaling server. */

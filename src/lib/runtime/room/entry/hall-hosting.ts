@@ -52,9 +52,9 @@ export function hallOf(session: RoomSession, facilitator: Facilitator, line: Hal
 }
 
 /** The host is the first of these who is here: the conductor, the founder, the deputies. `null`: it is another tab. */
-function rankOf({ id, conductor, facilitators, gossip }: RoomSession): number | null {
+function rankOf({ id, conductor, facilitators, attendance }: RoomSession): number | null {
   const ranks = [conductor, ...facilitators];
-  const rank = ranks.findIndex((one) => one !== null && gossip.attendance.isHere(one));
+  const rank = ranks.findIndex((one) => one !== null && attendance.isHere(one));
   return ranks[rank] === id ? rank : null;
 }
 
@@ -85,7 +85,7 @@ export function keepHallDoor({
   session.listen(({ type }) => type === 'charter' && openSoon());
   hall.listen((news) => {
     if (news.type === 'changed') openSoon();
-    const pairing = session.gossip.pairing.state;
+    const pairing = session.pairing.state;
     if (news.type === 'pair' && pairing.step === 'offering' && pairing.code === news.code)
       void door.bringIn([news.from]);
   });

@@ -9,9 +9,9 @@ export const arrivalMsMax = 20_000;
 
 /** Whether `id` is here as a member, and hears this tab. */
 export function hasArrived(session: RoomSession, id: MemberId): boolean {
-  const { gossip, charter, mesh } = session;
+  const { members, charter, mesh } = session;
   if (id === session.id) return true;
-  if (!gossip.members.get(id)?.present || !hasLinked(session, id)) return false;
+  if (!members.get(id)?.present || !hasLinked(session, id)) return false;
   const isLinked = mesh.links().some(({ peer, state }) => peer === id && state === 'up');
   return isLinked || (charter?.relayed ?? false);
 }

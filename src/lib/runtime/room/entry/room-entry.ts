@@ -41,7 +41,7 @@ const elsewhere = 'it went to the room of its group';
 const isMemberBy = (order: SignedOrder | null, id: MemberId): boolean =>
   admissionOf(order, id) === 'admitted' && !isInHall(order, id);
 
-export interface EnterOptions extends Pick<SessionOptions, 'platform' | 'draft'> {
+export interface EnterOptions extends Pick<SessionOptions, 'platform' | 'activities' | 'draft'> {
   readonly seat: Seat;
   /** `null`: opens a new room. */
   readonly code: string | null;
@@ -267,7 +267,7 @@ export class RoomEntry {
         if (!isMemberId(founder)) return;
         if (!this.#connector.mayBeFounder(founder, code)) return this.#distrust();
         if (!this.#visit) await this.#goInside(code, founder, this.#options.wantsSeat);
-        if (event.delegation) void this.#visit?.session.gossip.keeper.hearOf(event.delegation);
+        if (event.delegation) void this.#visit?.session.keeper.hearOf(event.delegation);
         // Those who went while this tab had no server.
         const gone = [...this.#present.keys()].filter(
           (id) => !members.some((one) => one.id === id),
@@ -305,7 +305,7 @@ export class RoomEntry {
 
   /** The server keeps this member out. That counts only with a signed order that is no older than this tab's. */
   async #keptOut(order: SignedOrder): Promise<void> {
-    if (!(await this.#visit?.session.gossip.keeper.believes(order))) return;
+    if (!(await this.#visit?.session.keeper.believes(order))) return;
     const type = admissionOf(order, this.#options.seat.id);
     if (type === 'removed' || type === 'locked') this.#tell({ type });
   }
@@ -324,7 +324,7 @@ export class RoomEntry {
   /** The server has shown the order, which none of this member's links may have brought. */
   async #sentToHall(order: SignedOrder): Promise<void> {
     if (!isInHall(order, this.#options.seat.id)) return;
-    if (!(await this.#visit?.session.gossip.keeper.believes(order))) return;
+    if (!(await this.#visit?.session.keeper.believes(order))) return;
     if (this.#hallOf) this.#tell({ type: 'moved', to: 'hall', founder: this.#hallOf });
   }
 
@@ -373,6 +373,7 @@ export class RoomEntry {
       patience: this.#patience,
       code,
       founder,
+      activities: this.#options.activities,
       wantsSeat,
       cameBackWiped: this.#options.cameBackWiped,
       pace: () => this.#pace(),

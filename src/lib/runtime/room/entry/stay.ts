@@ -10,7 +10,7 @@ import { keepRoomRecord, roomRecordOf } from './room-record.ts';
 import type { TabSession, TabSessionOptions } from './tab-session.ts';
 import type { MemberPlatform, PagePlatform } from '#runtime/platform/platform.ts';
 
-export interface StayOptions extends Omit<TabSessionOptions, 'platform'> {
+export interface StayOptions extends Omit<TabSessionOptions, 'platform' | 'activities'> {
   readonly platform: PagePlatform;
   /** Whether the link says that the room has a hall. It only decides which side asks the server first. */
   readonly expectsHall: boolean;
@@ -18,6 +18,7 @@ export interface StayOptions extends Omit<TabSessionOptions, 'platform'> {
   readonly loadMembers: () => Promise<{
     readonly TabSession: typeof TabSession;
     readonly platform: MemberPlatform;
+    readonly activities: TabSessionOptions['activities'];
   } | null>;
 }
 
@@ -72,7 +73,8 @@ export class Stay {
     } else {
       const code = await loadMembers();
       if (!code || this.#hasLeft) return;
-      side = new code.TabSession({ ...this.#options, platform: code.platform }, tell);
+      const { platform, activities } = code;
+      side = new code.TabSession({ ...this.#options, platform, activities }, tell);
     }
     this.#side = side;
     await side.go();

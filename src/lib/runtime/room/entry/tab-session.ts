@@ -170,9 +170,9 @@ export class TabSession {
     const text = JSON.stringify([group.code, moderation]);
     if (text !== this.#passedOn) void group.facilitator.moderate(() => moderation);
     this.#passedOn = text;
-    const { gossip, door } = group.session;
+    const { members, door } = group.session;
     for (const id of home.door.removed) {
-      if (gossip.members.get(id) && !door.removed.includes(id)) void group.door.remove(id);
+      if (members.get(id) && !door.removed.includes(id)) void group.door.remove(id);
     }
   }
 

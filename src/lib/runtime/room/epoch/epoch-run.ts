@@ -27,7 +27,8 @@ import type { RoomMessage } from '../messages.ts';
 import { codeVersion } from '../recording/lines.ts';
 import type { Lives } from '../recording/lives.ts';
 import { textOf } from '../recording/text.ts';
-import type { Gossip } from '../relays/gossip.ts';
+import type { PresenceTracker } from '../presence.ts';
+import type { Recordings } from '../recording/recordings.ts';
 import { TraceIntake } from '../relays/trace-intake.ts';
 import type { WorkerType } from '../guard/table.ts';
 import { ownReplica, witnessesAmong, type Witness } from '../witnesses.ts';
@@ -44,7 +45,8 @@ const noSample = 'A part of Synod did not load. Check your network, and reload t
 interface EpochParts {
   readonly options: { readonly platform: MemberPlatform };
   /** Says whether the tab keeps a replica ready though it is not on the roster. */
-  readonly gossip: Pick<Gossip, 'wantsSeat' | 'recordings'>;
+  readonly presence: Pick<PresenceTracker, 'wantsSeat'>;
+  readonly recordings: Pick<Recordings, 'lives'>;
   readonly files: Pick<RoomFiles, 'sourceIn'>;
 }
 
@@ -76,7 +78,7 @@ export class EpochRun {
   constructor(
     genesis: Genesis,
     seat: Seat,
-    { gossip: { wantsSeat, recordings }, files, options: { platform } }: EpochParts,
+    { presence: { wantsSeat }, recordings, files, options: { platform } }: EpochParts,
     tell: (news: EpochNews) => void,
   ) {
     this.genesis = genesis;

@@ -12,7 +12,7 @@ import { operationsMax } from '#runtime/tab/client/client-history.ts';
 import { judge } from '#runtime/tab/client/judge.ts';
 import type { Clock } from '#runtime/tab/clock.ts';
 import type { EpochRun } from './epoch-run.ts';
-import type { Gossip } from '../relays/gossip.ts';
+import type { RoomSession } from '../session.ts';
 import { Histories, historyReport, type HistoryReport, type RoomHistory } from './histories.ts';
 import { jointHistory } from './joint-history.ts';
 import type { HistoryMessage } from '../messages.ts';
@@ -39,31 +39,33 @@ const stateMsMax = 10_000;
 const why = 'nobody here has the state that this epoch began with';
 const nobodyKnows = { verdict: { verdict: 'unknown', key: '', why }, keys: 0 } as const;
 
+type InquiryParts = Pick<RoomSession, 'router' | 'members' | 'bases'>;
+
 export class Inquiry {
   /** The clients whose commands this tab's replica has executed. */
   executed: readonly ClientId[] = [];
   readonly #platform: MemberPlatform;
   readonly #self: MemberId;
-  readonly #gossip: Gossip;
+  readonly #room: InquiryParts;
   readonly #run: EpochRun;
   readonly #histories: Histories;
 
   constructor(
     self: MemberId,
-    gossip: Gossip,
+    room: InquiryParts,
     run: EpochRun,
     { platform, clock }: { readonly platform: MemberPlatform; readonly clock: Clock },
   ) {
     this.#platform = platform;
     this.#self = self;
-    this.#gossip = gossip;
+    this.#room = room;
     this.#run = run;
     const { cluster } = run.setting;
     this.#histories = new Histories({
       self,
       clock,
       own: (first) => this.#own(first),
-      ask: (member, first) => gossip.say(member, { type: 'historyWanted', cluster, first }),
+      ask: (member, first) => room.router.send(member, { type: 'historyWanted', cluster, first }),
       witness: (member) => (run.membership.members.includes(member) ? run.witness(member) : null),
     });
   }
@@ -72,7 +74,7 @@ export class Inquiry {
   async onMessage(from: MemberId, said: HistoryMessage): Promise<void> {
     if (said.cluster !== this.#run.setting.cluster) return;
     if (said.type === 'history') this.#histories.onReport(from, said);
-    else this.#gossip.say(from, await this.#own(said.first));
+    else this.#room.router.send(from, await this.#own(said.first));
   }
 
   /** @param judged the read modes that should be linearizable */
@@ -80,9 +82,7 @@ export class Inquiry {
     judged: ReadonlySet<Served>,
     told: (progress: InquiryProgress) => void,
   ): Promise<InquiryResult> {
-    const members = this.#gossip.members
-      .present()
-      .flatMap(({ id }) => (id === this.#self ? [] : id));
+    const members = this.#room.members.present().flatMap(({ id }) => (id === this.#self ? [] : id));
     const gathering = (answered: number) =>
       told({ step: 'gathering', answered, members: members.length });
     gathering(0);
@@ -118,7 +118,7 @@ export class Inquiry {
     if (!carried) return new Map();
     const patience = new AbortController();
     this.#platform.clock.setTimeout(() => patience.abort(), stateMsMax);
-    const state = await this.#gossip.bases.obtain(carried.state, patience.signal);
+    const state = await this.#room.bases.obtain(carried.state, patience.signal);
     return state && new Map(state.store);
   }
 

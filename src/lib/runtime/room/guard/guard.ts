@@ -15,8 +15,9 @@ import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import type { Section } from '#runtime/mesh/transport.ts';
 import type { Clock } from '#runtime/tab/clock.ts';
 import { MemberBudgets, type BudgetsOptions } from './budgets.ts';
+import type { MessageRule, SenderRole } from './rule.ts';
 import { typed, type Typed } from './sections.ts';
-import { costMsOf, table, type LinkType, type MessageType, type SenderRole } from './table.ts';
+import { costMsOf, roomRows, type LinkType, type MessageTable, type MessageType } from './table.ts';
 
 /** A sender may be this far ahead of the rate before its messages wait, in ms. */
 export const burstMs = 2_000;
@@ -37,6 +38,7 @@ const relayedRate = { messages: 256, kB: 2_000 } as const;
 
 export interface GuardOptions extends BudgetsOptions {
   readonly self: MemberId;
+  readonly table: MessageTable;
   /** Empty for a removed member. */
   readonly rolesOf: (member: MemberId) => readonly SenderRole[];
   /** Whether the receiver of such a message can take another one of this sender. */
@@ -75,6 +77,7 @@ interface Waiting extends Arrival {
 interface Lane {
   readonly from: MemberId;
   readonly type: MessageType;
+  readonly rule: MessageRule;
   readonly way: 'link' | 'relay';
   readonly allowance: Allowance;
   /** Oldest first. `queuedMs` and `queuedBytes` are their sums. */
@@ -92,11 +95,12 @@ interface Sender {
 }
 
 const answerTo = new Map<MessageType, MessageType>();
-for (const [type, { answers }] of Object.entries(table)) {
-  if (answers) answerTo.set(answers, type as MessageType);
+for (const [type, { answers }] of Object.entries(roomRows)) {
+  if (answers) answerTo.set(answers, type);
 }
 
 export class Guard {
+  readonly table: MessageTable;
   readonly budgets: MemberBudgets;
   readonly #options: GuardOptions;
   readonly #clock: Clock;
@@ -109,6 +113,7 @@ export class Guard {
   constructor(options: GuardOptions) {
     this.#options = options;
     this.#clock = options.clock;
+    this.table = options.table;
     this.budgets = new MemberBudgets(options);
   }
 
@@ -122,11 +127,12 @@ export class Guard {
     const { budgets } = this;
     if (budgets.isMuted(from)) return false;
     budgets.heard(from);
-    if (bytes > table[type].kB * 1_000) {
+    const rule = this.table.ruleOf(type);
+    if (bytes > rule.kB * 1_000) {
       budgets.refuse(from, 'invalid');
       return false;
     }
-    const costMs = costMsOf(type, bytes);
+    const costMs = costMsOf(rule, bytes);
     const { allowance } = this.#laneOf(from, type, 'link');
     if (!allowance.trySpend(costMs, this.#clock.now())) budgets.exceed(from, type, costMs);
     return true;
@@ -142,7 +148,7 @@ export class Guard {
   fromRelay({ author, forwarder, to, section }: Forwarded, pass: Pass): void {
     const message = this.#read(author, section);
     if (!message) return;
-    if (!isRelayable(message.type, to)) return this.budgets.refuse(author, 'invalid');
+    if (!isRelayable(message.rule, to)) return this.budgets.refuse(author, 'invalid');
     const isForUs = to === null || to === this.#options.self;
     this.#admit(author, 'relay', { message, pass, isFirstHand: forwarder === author, isForUs });
   }
@@ -152,7 +158,7 @@ export class Guard {
    * cost, since a question of a hundred bytes may bring a whole state.
    */
   sent(to: MemberId, section: Section): void {
-    const message = section.kind === 'room' ? typed(section) : null;
+    const message = section.kind === 'room' ? typed(section, this.table) : null;
     if (!message) return;
     const now = this.#clock.now();
     const answer = answerTo.get(message.type);
@@ -160,11 +166,12 @@ export class Guard {
       const { asked } = this.#senderOf(to);
       const before = asked[answer];
       const open = before && before.until > now ? before.count : 0;
-      asked[answer] = { count: open + (table[answer].answersMax ?? 1), until: now + answerMs };
+      const { answersMax = 1 } = this.table.ruleOf(answer);
+      asked[answer] = { count: open + answersMax, until: now + answerMs };
     }
-    const question = table[message.type].answers;
+    const question = message.rule.answers;
     if (!question) return;
-    const costMs = plainBytesOf(message.body) / table[message.type].rate[1];
+    const costMs = plainBytesOf(message.body) / message.rule.rate[1];
     for (const way of ['link', 'relay'] as const) {
       this.#laneOf(to, question, way).allowance.spend(costMs, now);
     }
@@ -181,7 +188,7 @@ export class Guard {
   /** The section's row, unless its sender is not heard or the section is refused. */
   #read(from: MemberId, section: Section): Typed | null {
     if (this.budgets.isMuted(from) || this.#options.rolesOf(from).length === 0) return null;
-    const message = typed(section);
+    const message = typed(section, this.table);
     if (message && fitsRow(message)) return message;
     this.budgets.refuse(from, 'invalid');
     return null;
@@ -189,7 +196,7 @@ export class Guard {
 
   #admit(from: MemberId, way: Lane['way'], arrival: Arrival): void {
     const { message, isForUs, isFirstHand, pass } = arrival;
-    if (isForUs && table[message.type].answers && !this.#spendQuestion(from, message.type)) {
+    if (isForUs && message.rule.answers && !this.#spendQuestion(from, message.type)) {
       if (isFirstHand) this.budgets.refuse(from, 'unasked');
       return;
     }
@@ -208,7 +215,7 @@ export class Guard {
   }
 
   #hasRole(lane: Lane): boolean {
-    const { from } = table[lane.type];
+    const { from } = lane.rule;
     const hasRole = this.#options.rolesOf(lane.from).some((role) => from.includes(role));
     lane.hadRole ||= hasRole;
     return hasRole;
@@ -234,8 +241,8 @@ export class Guard {
 
   #drop(lane: Lane): void {
     const { message, isFirstHand } = this.#dequeue(lane);
-    const { from, type } = lane;
-    if (isFirstHand) this.budgets.exceed(from, type, costMsOf(type, bytesOf(message)));
+    const { from, type, rule } = lane;
+    if (isFirstHand) this.budgets.exceed(from, type, costMsOf(rule, bytesOf(message)));
   }
 
   /** Passes or discards the oldest message of `lane`. Returns whether it did. */
@@ -282,6 +289,7 @@ export class Guard {
     return (this.#senderOf(from).lanes[way][type] ??= {
       from,
       type,
+      rule: this.table.ruleOf(type),
       way,
       allowance: new Allowance(burstMs),
       queue: [],
@@ -297,13 +305,11 @@ export class Guard {
 }
 
 /** Whether the table lets such a message travel by relay to `to`; `null`: to everybody. */
-export function isRelayable(type: MessageType, to: MemberId | null): boolean {
-  const { travels } = table[type];
+export function isRelayable({ travels }: MessageRule, to: MemberId | null): boolean {
   return travels === 'to all' || travels === 'newest' || (travels === 'to one' && to !== null);
 }
 
-export const fitsRow = (message: Typed): boolean =>
-  bytesOf(message) <= table[message.type].kB * 1_000;
+export const fitsRow = (message: Typed): boolean => bytesOf(message) <= message.rule.kB * 1_000;
 
 /** The larger of its sizes before and after unpacking. The first byte of the relay's messages is no mark of packing. */
 function bytesOf({ type, body }: Typed): number {
@@ -311,12 +317,12 @@ function bytesOf({ type, body }: Typed): number {
   return mayBePacked ? Math.max(body.byteLength, plainBytesOf(body)) : body.byteLength;
 }
 
-const laneCostMs = ({ type, way }: Lane, message: Typed): number =>
-  way === 'link' ? costMsOf(type, bytesOf(message)) : relayCostMsOf(message);
+const laneCostMs = ({ rule, way }: Lane, message: Typed): number =>
+  way === 'link' ? costMsOf(rule, bytesOf(message)) : relayCostMsOf(message);
 
 /** The ms that `message` takes at the rate of its row by relay. */
 export function relayCostMsOf(message: Typed): number {
   const bytes = bytesOf(message);
-  const costMs = costMsOf(message.type, bytes);
+  const costMs = costMsOf(message.rule, bytes);
   return Math.max(costMs, 1_000 / relayedRate.messages, bytes / relayedRate.kB);
 }

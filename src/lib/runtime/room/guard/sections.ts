@@ -11,10 +11,9 @@ import { concatBytes } from '@noble/hashes/utils.js';
 import { isPacked } from '#runtime/host/packing.ts';
 import { encodeJson } from '#runtime/host/wire.ts';
 import type { Section } from '#runtime/mesh/transport.ts';
-import type { MachineReport, RoomMessage, StoreReport } from '../messages.ts';
-import { isOf, roomRows, traceRows, type MessageType, type TraceType } from './table.ts';
-
-type NamedType = RoomMessage['type'] | TraceType;
+import type { Message } from '../activity.ts';
+import type { MessageRule } from './rule.ts';
+import { isOf, traceRows, type MessageTable, type MessageType } from './table.ts';
 
 const headPattern = /^\{"type":"([A-Za-z]+)"/;
 const headBytesMax = 40;
@@ -22,28 +21,35 @@ const headBytesMax = 40;
 /** A section whose row is known. */
 export interface Typed {
   readonly type: MessageType;
+  readonly rule: MessageRule;
   /** The message, perhaps packed. */
   readonly body: Uint8Array;
 }
 
-export function sectionOf({ type, ...rest }: RoomMessage | MachineReport | StoreReport): Section {
+export function sectionOf<M extends Message>({ type, ...rest }: M): Section {
   return sectionOfBody(type, encodeJson({ type, ...rest }));
 }
 
 /** @param body JSON that begins with its type, perhaps packed. */
-export function sectionOfBody(type: NamedType, body: Uint8Array): Section {
+export function sectionOfBody(type: MessageType, body: Uint8Array): Section {
   const kind = isOf(traceRows, type) ? 'trace' : 'room';
   if (!isPacked(body)) return { kind, bytes: body };
   return { kind, bytes: concatBytes(new TextEncoder().encode(`{"type":"${type}"`), body) };
 }
 
 /** `null` if the table has no row for it. Reads only the first bytes. */
-export function typed({ kind, bytes }: Section): Typed | null {
-  if (kind === 'relayed' && bytes.byteLength === 1) return { type: 'relayAsk', body: bytes };
-  if (kind !== 'room' && kind !== 'trace') return { type: kind, body: bytes };
+export function typed({ kind, bytes }: Section, table: MessageTable): Typed | null {
+  const typedAs = (type: MessageType, body: Uint8Array): Typed => ({
+    type,
+    rule: table.ruleOf(type),
+    body,
+  });
+  if (kind === 'relayed' && bytes.byteLength === 1) return typedAs('relayAsk', bytes);
+  if (kind !== 'room' && kind !== 'trace') return typedAs(kind, bytes);
   const [head = '', type = ''] =
     headPattern.exec(String.fromCharCode(...bytes.subarray(0, headBytesMax))) ?? [];
-  if (!Object.hasOwn(kind === 'room' ? roomRows : traceRows, type)) return null;
+  const hasRow = kind === 'room' ? table.roomSchemas.has(type) : isOf(traceRows, type);
+  if (!hasRow) return null;
   const rest = bytes.subarray(head.length);
-  return { type: type as NamedType, body: isPacked(rest) ? rest : bytes };
+  return typedAs(type, isPacked(rest) ? rest : bytes);
 }

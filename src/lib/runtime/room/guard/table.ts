@@ -1,9 +1,10 @@
 /**
  * T3: one row for every message between members. guard.ts checks the row before a message is unpacked or handled. The
- * messages of a hall have theirs in hall/table.ts.
+ * messages of a hall have theirs in hall/table.ts, and an activity brings its own (activity.ts).
  *
- * To add a message, add its schema to `roomMessageSchema` (messages.ts); the compiler then asks for its row here. Give
- * it at least twice the rate of the fastest honest sender. A message above the rate waits, so bursts are not lost.
+ * To add a message, add its schema to `roomMessageSchema` (messages.ts); the compiler then asks for its row here, and
+ * for its handler in routes.ts. Give it at least twice the rate of the fastest honest sender. A message above the rate
+ * waits, so bursts are not lost.
  */
 import type * as v from 'valibot';
 import type { ProtocolOutline } from '#protocols/shared/contract/protocol.ts';
@@ -13,50 +14,17 @@ import { envelopeSchema } from '#runtime/host/envelopes.ts';
 import { traceBatchSchema } from '#runtime/host/trace-wire.ts';
 import { replyEnvelopeSchema, requestEnvelopeSchema } from '#runtime/host/wire.ts';
 import { meshLimits } from '#runtime/mesh/limits.ts';
+import { typeOf, type Activity, type MessageSchema } from '../activity.ts';
 import {
+  charterMessageSchemaOf,
   machineReportSchema,
   roomMessageSchema,
   storeReportSchema,
   type RoomMessage,
 } from '../messages.ts';
+import { senders, type MessageRule } from './rule.ts';
 
-/**
- * - `facilitator`: the founder or a deputy
- * - `seat`: a voter or learner of the running cluster
- * - `watcher`: a member without a seat
- *
- * A facilitator is also a seat or a watcher. A removed member has no role.
- */
-export type SenderRole = 'facilitator' | 'seat' | 'watcher';
-
-/**
- * How a message travels in a room with more people than links.
- *
- * - `server`: through the signaling server
- * - `link`: only over a link
- * - `onward`: only over a link; it proves itself, and each receiver who finds it new sends it to its own links
- * - `to one`: by relay if there is no link
- * - `to all`: by relay to everybody, or to one member
- * - `newest`: the same, but only the author's newest counts, and latecomers get it
- */
-export type Travel = 'server' | 'link' | 'onward' | 'to one' | 'to all' | 'newest';
-
-export interface MessageRule {
-  readonly from: readonly SenderRole[];
-  /** The largest message in kB (1,000 bytes), as it arrives and after unpacking. Packed, it has at most 16 KiB. */
-  readonly kB: number;
-  /** Messages and unpacked kB in a second, from one sender. */
-  readonly rate: readonly [messages: number, kB: number];
-  readonly travels: Travel;
-  /** It is allowed only after we sent this question to its sender. */
-  readonly answers?: RoomMessage['type'];
-  /** Answers to one question; 1 if absent. */
-  readonly answersMax?: number;
-}
-
-const all = ['facilitator', 'seat', 'watcher'] as const;
-const seats = ['seat'] as const;
-const facilitators = ['facilitator'] as const;
+const { all, seats, facilitators } = senders;
 
 const messageKB = limits.messageBytesMax / 1_000;
 const sectionKB = meshLimits.sectionBytesMax / 1_000;
@@ -81,35 +49,9 @@ export const roomRows: Readonly<Record<RoomMessage['type'], MessageRule>> = {
   stepped: { from: all, kB: 0.1, rate: [30, 3], travels: 'to all' },
   lookBack: { from: facilitators, kB: 0.2, rate: [10, 2], travels: 'to all' },
 
-  // Lessons: a tab looks at its part five times a second.
-  lesson: { from: facilitators, kB: 512, rate: [25, 2_000], travels: 'to all' },
-  lessonReport: { from: all, kB: 64, rate: [15, 200], travels: 'to one' },
-  // A vote and its confirmation go out at most once in such a look, and all ballots once a second.
-  lessonVote: { from: all, kB: 0.4, rate: [15, 6], travels: 'to one' },
-  lessonOwn: { from: facilitators, kB: 0.4, rate: [15, 6], travels: 'to one' },
-  lessonBallots: { from: facilitators, kB: 801, rate: [4, 2_000], travels: 'to one' },
-  lessonAgenda: { from: facilitators, kB: 801, rate: [4, 2_000], travels: 'to one' },
-  // A command that starts an agenda contains it. The desk goes out at each tick and at each command.
-  lessonCommand: { from: facilitators, kB: 801, rate: [10, 2_000], travels: 'to one' },
-  lessonObeyed: { from: facilitators, kB: 0.1, rate: [20, 2], travels: 'to one' },
-  lessonDesk: { from: facilitators, kB: 32, rate: [40, 100], travels: 'to one' },
-
   // Students' files. A claim changes with a press or a verdict. In JSON, a character may need six bytes.
   fileClaim: { from: all, kB: 0.4, rate: [8, 3], travels: 'newest' },
   fileOffer: { from: facilitators, kB: 385, rate: [4, 800], travels: 'newest' },
-
-  // The printer. A desk with a fast clock prints ten lines a second, and the board goes out at most four times.
-  printerSlip: { from: all, kB: 0.6, rate: [30, 18], travels: 'to one' },
-  printerBoard: { from: facilitators, kB: 8, rate: [10, 80], travels: 'to all' },
-
-  // Two banks (features/banks/device/way.ts). The hub passes on 15 commands of a sender in a second, and gives a carrier 60 errands.
-  bankCommand: { from: all, kB: 1.6, rate: [30, 48], travels: 'to one' },
-  bankErrand: { from: facilitators, kB: 1.6, rate: [150, 240], travels: 'to one' },
-  bankAnswer: { from: all, kB: 1.3, rate: [150, 195], travels: 'to one' },
-  // A phone and the hub each look four times a second.
-  bankReport: { from: all, kB: 0.9, rate: [10, 9], travels: 'to one' },
-  bankTime: { from: facilitators, kB: 0.2, rate: [10, 2], travels: 'to one' },
-  bankBoard: { from: facilitators, kB: 8, rate: [10, 80], travels: 'to all' },
 
   // From one epoch to the next. A tab asks for the state once a second.
   ended: { from: all, kB: 0.3, rate: [16, 5], travels: 'newest' },
@@ -213,13 +155,11 @@ export const signalRows = {
 
 export type TraceType = keyof typeof traceRows;
 export type WorkerType = keyof typeof workerRows;
-export type RelayType = keyof typeof relayRows;
 export type LinkType = keyof typeof linkRows;
-/** Messages with a schema. The others are bytes with a fixed layout. */
-export type ContentType = RoomMessage['type'] | TraceType | WorkerType;
-export type MessageType = ContentType | RelayType | LinkType | keyof typeof signalRows;
+/** The name of a row. Activities add their own, so the compiler does not know them all. */
+export type MessageType = string;
 
-export const table: Readonly<Record<MessageType, MessageRule>> = {
+export const builtInRows = {
   ...roomRows,
   ...traceRows,
   ...workerRows,
@@ -227,6 +167,37 @@ export const table: Readonly<Record<MessageType, MessageRule>> = {
   ...linkRows,
   ...signalRows,
 };
+
+/** The rows of a room: the built-in ones, and those of its activities. */
+export class MessageTable {
+  readonly #rules = new Map<MessageType, MessageRule>(Object.entries(builtInRows));
+  readonly #roomSchemas = new Map<MessageType, MessageSchema>();
+
+  /** Throws if two messages have the same type. */
+  constructor(activities: readonly Activity[]) {
+    for (const schema of [charterMessageSchemaOf(activities), ...roomMessageSchema.options]) {
+      this.#roomSchemas.set(typeOf(schema), schema);
+    }
+    for (const { schema, rule } of activities.flatMap(({ messages }) => messages)) {
+      const type = typeOf(schema);
+      if (this.#rules.has(type)) throw new Error(`two messages have the type ${type}`);
+      this.#rules.set(type, rule);
+      this.#roomSchemas.set(type, schema);
+    }
+  }
+
+  /** By type: the schemas of the messages in sections of kind `room`. */
+  get roomSchemas(): ReadonlyMap<MessageType, MessageSchema> {
+    return this.#roomSchemas;
+  }
+
+  /** Throws if there is no such row. A type that another tab has sent must pass `typed` first (sections.ts). */
+  ruleOf(type: MessageType): MessageRule {
+    const rule = this.#rules.get(type);
+    if (!rule) throw new Error(`the table has no row ${type}`);
+    return rule;
+  }
+}
 
 /** Whether `type` has its row in this part of the table. */
 export function isOf<T extends string>(
@@ -237,21 +208,15 @@ export function isOf<T extends string>(
 }
 
 /** The ms that a message of `bytes` takes at the rate of its row. */
-export function costMsOf(type: MessageType, bytes: number): number {
-  const [messages, kB] = table[type].rate;
+export function costMsOf({ rate: [messages, kB] }: MessageRule, bytes: number): number {
   return Math.max(1_000 / messages, bytes / kB);
 }
 
-export const roomSchemas = Object.fromEntries(
-  roomMessageSchema.options.map((schema) => [schema.entries.type.literal, schema]),
-) as unknown as Readonly<Record<RoomMessage['type'], v.GenericSchema<unknown, RoomMessage>>>;
-
-/** The schema of each row in an epoch of `protocol`. Building them is slower than using them. */
+/** The schemas of traces and of workers' sections in an epoch of `protocol`. Building them is slower than using them. */
 export function schemasOf(
   protocol: ProtocolOutline<unknown, unknown, unknown>,
-): Readonly<Record<ContentType, v.GenericSchema>> {
+): Readonly<Record<TraceType | WorkerType, v.GenericSchema>> {
   return {
-    ...roomSchemas,
     steps: traceBatchSchema(protocol),
     machine: machineReportSchema,
     store: storeReportSchema,

@@ -13,7 +13,7 @@ import { Writers } from './writers.ts';
 export interface Moderated {
   readonly charter: Charter | null;
   readonly door: { readonly removed: readonly MemberId[] };
-  readonly gossip: { readonly members: Members };
+  readonly members: Members;
 }
 
 /** The orders of all facilitators above this member. It stays the same object until one of them changes. */
@@ -92,10 +92,10 @@ export class Moderation {
   }
 
   #update(): void {
-    const sources = this.#rooms.flatMap(({ charter, door, gossip }) => [
+    const sources = this.#rooms.flatMap(({ charter, door, members }) => [
       charter,
       door,
-      gossip.members.version,
+      members.version,
     ]);
     if (
       this.hall.named === this.#hallGuests &&
@@ -123,8 +123,8 @@ export class Moderation {
 
   /** Only people have names from the server. */
   #isPerson(id: MemberId): boolean {
-    return this.#rooms.some(({ gossip }) => {
-      const name = gossip.members.get(id)?.name ?? '';
+    return this.#rooms.some(({ members }) => {
+      const name = members.get(id)?.name ?? '';
       return name !== '' && !v.is(botNameSchema, name);
     });
   }
@@ -155,7 +155,7 @@ export class Moderation {
       ...(genesis?.genesis.roster ?? []),
     ]);
     const heard = [
-      ...this.#rooms.flatMap(({ gossip }) => gossip.members.all()),
+      ...this.#rooms.flatMap(({ members }) => members.all()),
       ...this.#hallGuests.map(({ id, name, isPresent }) => ({ id, name, present: isPresent })),
     ];
     const ids = new Set([...roster, ...heard].map(({ id }) => id));

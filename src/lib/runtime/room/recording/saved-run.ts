@@ -79,7 +79,7 @@ export async function savedRun(session: RoomSession, options: SaveOptions): Prom
 
 /** The saver's own answer comes first, then the others by size: a large one cannot use up the time of small ones. */
 async function answersTo(
-  { gossip: { recordings, members }, id: self, isFacilitator }: RoomSession,
+  { recordings, members, id: self, isFacilitator }: RoomSession,
   { told, signal }: SaveOptions,
 ): Promise<readonly (readonly [MemberId, ReceivedRecordings])[]> {
   const others = isFacilitator ? members.present().filter(({ id }) => id !== self) : [];

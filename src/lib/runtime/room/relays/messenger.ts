@@ -17,7 +17,7 @@ import type { MeshTransport, Section } from '#runtime/mesh/transport.ts';
 import type { Clock } from '#runtime/tab/clock.ts';
 import { burstMs, fitsRow, isRelayable, type Guard } from '../guard/guard.ts';
 import { typed, type Typed } from '../guard/sections.ts';
-import { costMsOf, table, type MessageType } from '../guard/table.ts';
+import { builtInRows, costMsOf } from '../guard/table.ts';
 import { RelayPace } from './relay-pace.ts';
 import { RelayedLog } from './relayed-log.ts';
 import {
@@ -122,21 +122,21 @@ export class Messenger {
 
   /** Sends to one member: over a link if there is one, otherwise by relay. */
   say(to: MemberId, all: readonly Section[]): void {
-    const sections = all.filter(isSendable);
+    const sections = all.filter((section) => this.#isSendable(section));
     const { mesh, guard, clock } = this.#options;
     for (const section of sections) guard.sent(to, section);
     if (mesh.send(to, sections) !== 'no-link' || !this.clusterMembers) return;
     for (const section of sections) {
-      if (this.#ownPace.trySpend(to, messageOf(section), clock.now()))
+      if (this.#ownPace.trySpend(to, this.#messageOf(section), clock.now()))
         void this.#write(section, to);
     }
   }
 
   /** Sends to everybody; or only to all linked members, if the table lets the message travel no further. */
   tellAll(section: Section): void {
-    if (!isSendable(section)) return;
+    if (!this.#isSendable(section)) return;
     const { mesh, guard } = this.#options;
-    const isRelayed = isRelayable(messageOf(section).type, null);
+    const isRelayed = isRelayable(this.#messageOf(section).rule, null);
     for (const peer of isRelayed ? this.#direct() : this.linked()) {
       guard.sent(peer, section);
       mesh.send(peer, [section]);
@@ -149,7 +149,7 @@ export class Messenger {
    * that they can show all of it later.
    */
   tellScreens(section: Section): void {
-    if (!isSendable(section)) return;
+    if (!this.#isSendable(section)) return;
     const screens = this.#direct();
     const isSmall = screens.length < limits.smallRoomMax;
     const seen = isSmall ? screens : screens.filter((peer) => !this.unseen.has(peer));
@@ -212,26 +212,26 @@ export class Messenger {
       this.#ways.set(author, forwarder);
       if (to !== null && to !== self) return this.#passTo(to, relayed, forwarder);
       if (to === null) this.#spread(relayed, forwarder);
-      const isNews = this.#keep(relayed, message.type);
+      const isNews = this.#keep(relayed, message);
       if (isNews && isFor(self, relayed, this.clusterMembers)) receive(author, message);
     });
   }
 
   /** Keeps a message for latecomers if the table says so. `false`: a newer one has replaced it. */
-  #keep(message: RelayedMessage, type: MessageType): boolean {
-    const isKept = message.to === null && table[type].travels === 'newest';
+  #keep(message: RelayedMessage, { type, rule }: Typed): boolean {
+    const isKept = message.to === null && rule.travels === 'newest';
     return !isKept || this.#log.keep(message, type);
   }
 
   async #write(section: Section, to: MemberId | null): Promise<void> {
-    const { type } = messageOf(section);
-    if (!isRelayable(type, to)) return;
+    const content = this.#messageOf(section);
+    if (!isRelayable(content.rule, to)) return;
     const { room, signer } = this.#options;
     const header = { to, kind: section.kind as RelayedKind, number: ++this.#written };
     const message = readRelayed(await writeRelayed(header, section.bytes, { room, signer }));
     if (!message) return;
     if (to) return this.#passTo(to, message, null);
-    this.#keep(message, type);
+    this.#keep(message, content);
     this.#spread(message, null);
   }
 
@@ -256,7 +256,7 @@ export class Messenger {
     if (!bytes) return;
     const kind = message.kind === 'trace' ? 'relayedTrace' : 'relayed';
     const { mesh, clock } = this.#options;
-    const costMs = 2 * costMsOf(kind, bytes.byteLength);
+    const costMs = 2 * costMsOf(builtInRows[kind], bytes.byteLength);
     const peers = to.filter((peer) => this.#paceOf(peer)[kind].trySpend(costMs, clock.now()));
     if (kind === 'relayedTrace') this.#traces.add(peers, { kind, bytes }, message.author);
     else for (const peer of peers) mesh.send(peer, [{ kind, bytes }]);
@@ -298,21 +298,21 @@ export class Messenger {
       ? this.linked().filter((peer) => clusterMembers.has(peer))
       : [];
   }
-}
 
-/** The message in a section that this tab has written. */
-function messageOf(section: Section): Typed {
-  const message = typed(section);
-  if (!message) throw new Error('this message has no row in the table');
-  return message;
-}
+  /** The message in a section that this tab has written. */
+  #messageOf(section: Section): Typed {
+    const message = typed(section, this.#options.guard.table);
+    if (!message) throw new Error('this message has no row in the table');
+    return message;
+  }
 
-/** A liar may make an honest message grow beyond its row. The receiver would refuse it, and blame this tab. */
-function isSendable(section: Section): boolean {
-  const message = typed(section);
-  if (message && fitsRow(message)) return true;
-  console.error(`A message of type ${message?.type} is too large, and was not sent.`);
-  return false;
+  /** A liar may make an honest message grow beyond its row. The receiver would refuse it, and blame this tab. */
+  #isSendable(section: Section): boolean {
+    const message = typed(section, this.#options.guard.table);
+    if (message && fitsRow(message)) return true;
+    console.error(`A message of type ${message?.type} is too large, and was not sent.`);
+    return false;
+  }
 }
 
 /** Members of the cluster tell each other over links only: a relay must not bypass a cut link. */

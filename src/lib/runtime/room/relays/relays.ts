@@ -70,10 +70,10 @@ export interface RelayOptions extends Pick<SessionOptions, 'code' | 'clock' | 'k
 export function roomNow({
   charter,
   run,
-  gossip,
-}: Pick<RoomSession, 'charter' | 'run' | 'gossip'>): RoomNow {
+  members,
+}: Pick<RoomSession, 'charter' | 'run' | 'members'>): RoomNow {
   const tabs = new Map(charter?.bots.map(({ id, tab }) => [id, tab]));
-  const present = gossip.members.present().flatMap(({ id }) => (tabs.has(id) ? [] : id));
+  const present = members.present().flatMap(({ id }) => (tabs.has(id) ? [] : id));
   const relayed = charter ? charter.relayed && !charter.split : present.length > linkedMax;
   return { relayed, members: run?.membership.members ?? [], present, tabs };
 }

@@ -15,7 +15,8 @@ import type { Visit } from '../entry/room-entry.ts';
 import { openMember, type Member } from '../member.ts';
 import type { TabPace } from '../messages.ts';
 import { createSeat, forgetSeat, openSeat, type Seat } from './seats.ts';
-import type { RoomSession, SessionNews } from '../session.ts';
+import type { RoomSession } from '../session.ts';
+import type { SessionNews } from '../session-events.ts';
 import type { Farewell } from '#runtime/mesh/farewells.ts';
 import type { MemberPlatform } from '#runtime/platform/platform.ts';
 import { SerialQueue } from '#runtime/tab/serial.ts';
@@ -162,7 +163,7 @@ export class Bots {
     const person = this.#person;
     if (!person || this.#left) return seat.close();
     const { platform, clock, pace } = this.#options;
-    const { code, founder } = person.session.options;
+    const { code, founder, activities } = person.session.options;
     const member = openMember({
       platform,
       source: this.#lines.lodger(seat.id),
@@ -171,6 +172,7 @@ export class Bots {
       patience: clock,
       code,
       founder,
+      activities,
       wantsSeat: true,
       cameBackWiped: false,
       pace,
@@ -306,7 +308,7 @@ export class Bots {
     const tab = this.#options.seat.id;
     const own = this.#bots.map(({ seat: { id, name } }) => ({ id, tab, name }));
     // Bots keep their places in the list, so that a reload needs no order.
-    await this.#person?.session.gossip.keeper.order(({ bots }) => {
+    await this.#person?.session.keeper.order(({ bots }) => {
       const kept = bots.filter((bot) => bot.tab !== tab || own.some(({ id }) => id === bot.id));
       const added = own.filter(({ id }) => !kept.some((bot) => bot.id === id));
       return { bots: [...kept, ...added].slice(0, botsMax) };

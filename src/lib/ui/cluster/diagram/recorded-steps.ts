@@ -29,7 +29,7 @@ function finderOf(session: RoomSession): FindStep {
     const old = known.get(seat);
     const found = old ? await stepInWorker(old, step, 'run') : null;
     if (found) return found;
-    const { recordings } = session.gossip;
+    const { recordings } = session;
     const recording = isOwn ? await recordings.own() : (await recordings.of(seat)).packed;
     if (recording.byteLength === 0) return null;
     known.set(seat, recording);

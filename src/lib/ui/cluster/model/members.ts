@@ -39,7 +39,7 @@ export function linksOf({ mesh, relays }: RoomSession): ReadonlyMap<MemberId, Li
 
 export function lobbyMembersOf(session: RoomSession): readonly LobbyMember[] {
   const links = linksOf(session);
-  return session.gossip.members.present().map(({ id, wantsSeat, linkedWith, device }) => ({
+  return session.members.present().map(({ id, wantsSeat, linkedWith, device }) => ({
     id,
     name: nameTag(id),
     mine: id === session.id,

@@ -80,7 +80,7 @@ export function facilitationOf({
   home,
   facilitator,
 }: Pick<Visit, 'session' | 'home' | 'facilitator'>): FacilitationView {
-  const { gossip, freeze, run, options } = session;
+  const { attendance, invitations, freeze, run, options } = session;
   const end = run && facilitator.epochs.agreedEnd(run);
   const away = home && absenceOf(home.session, home.code);
   const own = absenceOf(session, '');
@@ -91,13 +91,13 @@ export function facilitationOf({
       name: nameTag(id),
       role: id === session.founder ? 'founder' : 'deputy',
       mine: id === session.id,
-      isHere: gossip.attendance.isHere(id),
+      isHere: attendance.isHere(id),
     })),
     isFounder,
     mayAddDeputy: isFounder && session.facilitators.length <= authorityLimits.deputiesMax,
     pairing: pairingOf(session),
     mayMove: own?.isAbandoned === true && (!home || away?.isAbandoned === true),
-    invitations: gossip.invitations.shown.map((one) => ({
+    invitations: invitations.shown.map((one) => ({
       ...one,
       name: nameTag(one.from),
     })),
@@ -111,7 +111,7 @@ export function facilitationOf({
 }
 
 function pairingOf(session: RoomSession): PairingView {
-  const { state } = session.gossip.pairing;
+  const { state } = session.pairing;
   switch (state.step) {
     case 'confirming': {
       const number = pairingNumber(state.nonce, state.device);
@@ -125,8 +125,8 @@ function pairingOf(session: RoomSession): PairingView {
 }
 
 function absenceOf(session: RoomSession, home: string): AbsenceView | null {
-  const { gossip, moderation, facilitators, charter } = session;
-  const { goneMs, isAbandoned } = gossip.attendance;
+  const { attendance, moderation, facilitators, charter } = session;
+  const { goneMs, isAbandoned } = attendance;
   if (goneMs === null || goneMs < saidAfterMs) return null;
   const names = facilitators.flatMap((id) => (moderation.names.has(id) ? nameTag(id) : []));
   const hadBots = charter?.bots.some(({ tab }) => facilitators.includes(tab)) ?? false;
@@ -135,11 +135,11 @@ function absenceOf(session: RoomSession, home: string): AbsenceView | null {
 
 /** The facilitator whom a screen names: the one who conducts the lessons, unless only another one is here. */
 export function facilitatorToName({
-  gossip,
+  attendance,
   conductor,
   founder,
   facilitators,
 }: RoomSession): MemberId {
   const first = conductor ?? founder;
-  return [first, ...facilitators].find((id) => gossip.attendance.isHere(id)) ?? first;
+  return [first, ...facilitators].find((id) => attendance.isHere(id)) ?? first;
 }

@@ -44,7 +44,7 @@ function listOf({ session, hall }: Visit): Listed {
   if (known?.sources.every((source, i) => source === sources[i])) return known.listed;
   const renamed = new Set(rules.given.map(({ id }) => id));
   const inHall = hall.guests.filter(({ id, isPresent }) => {
-    return !rules.removed.has(id) && (isPresent || !session.gossip.members.get(id)?.present);
+    return !rules.removed.has(id) && (isPresent || !session.members.get(id)?.present);
   });
   const people = inHall.filter(({ isPresent, isWatching }) => isPresent && !isWatching);
   const listed = {
@@ -88,7 +88,7 @@ function whyFixed({ session, via, group }: Visit, { guests }: Listed): string | 
   if (!session.door.hall) {
     return session.charter?.split ? 'Groups need links. Call them back to open the hall.' : null;
   }
-  const tabs = session.gossip.members.present().length - (session.charter?.bots.length ?? 0);
+  const tabs = session.members.present().length - (session.charter?.bots.length ?? 0);
   const here = tabs + guests.filter(({ isPresent }) => isPresent).length;
   return here > places ? `The hall stays open: without it, a room holds ${places} people.` : null;
 }

@@ -151,12 +151,12 @@ export function nextEpochOf({
   };
 }
 
-function unseatedBecause({ run, gossip, options, id }: RoomSession): string {
+function unseatedBecause({ run, presence, options, id }: RoomSession): string {
   if (!run || run.seated) return '';
   if (options.cameBackWiped) {
     return wipedBecause(run);
   }
-  if (!gossip.wantsSeat) return 'This screen takes no seat.';
+  if (!presence.wantsSeat) return 'This screen takes no seat.';
   if (run.setting.voters.includes(id)) {
     return 'You were removed from the cluster. Your replica keeps its log; the leader can admit it again.';
   }

@@ -53,9 +53,9 @@ export function botsOf(
   return { bots: botsView(session), gifts: own ? giftsOf(session, seats, here) : [] };
 }
 
-function botsView({ charter, gossip }: RoomSession): BotsView {
+function botsView({ charter, members }: RoomSession): BotsView {
   const charted = charter?.bots ?? [];
-  const taken = gossip.members.present().filter(({ wantsSeat }) => wantsSeat).length;
+  const taken = members.present().filter(({ wantsSeat }) => wantsSeat).length;
   const enough = seatsEnough(charter?.protocol ?? defaultProtocol, charter?.switches);
   return {
     bots: charted.map(({ id }) => ({ id, name: nameTag(id) })),
@@ -72,14 +72,14 @@ function botsView({ charter, gossip }: RoomSession): BotsView {
 
 /** Offers latecomers who want a seat that of a bot, preferably not of the leader. */
 function giftsOf(
-  { run, charter, gossip }: RoomSession,
+  { run, charter, members }: RoomSession,
   seats: readonly SeatView[],
   here: ReadonlySet<MemberId>,
 ): readonly SeatGift[] {
   const bot = givingBot(seats);
   if (!run || !bot) return [];
   const placed = new Set([...seats, ...(charter?.bots ?? [])].map(({ id }) => id));
-  const waiting = gossip.members
+  const waiting = members
     .present()
     .filter(({ id, wantsSeat }) => wantsSeat && !placed.has(id))
     .map(({ id }) => ({ id, name: nameTag(id) }));

@@ -42,10 +42,10 @@ export function leadershipIn(
   session: RoomSession,
   seats: readonly SeatView[],
 ): readonly LeadershipMember[] | null {
-  const { run, gossip } = session;
+  const { run, members } = session;
   if (!run) return null;
   const { membership, setting } = run;
-  const newcomers = gossip.members
+  const newcomers = members
     .present()
     .filter(
       ({ id, wantsSeat }) => wantsSeat && id !== session.id && !membership.members.includes(id),

@@ -34,10 +34,10 @@ export interface EpochChoice {
  * are too many, people come before bots, then the earliest first.
  */
 export function firstSeats(session: RoomSession): readonly MemberInfo[] {
-  const { gossip, charter } = session;
+  const { members, charter } = session;
   const { votersMax } = protocolNamed(charter?.protocol ?? defaultProtocol);
   const bots = new Set(charter?.bots.map(({ id }) => id));
-  const willing = gossip.members
+  const willing = members
     .present()
     .filter(({ id, wantsSeat }) => wantsSeat && hasLinked(session, id));
   const first = [

@@ -37,7 +37,7 @@ export interface Moderating {
 }
 
 export function moderatingOf({ facilitator, session, hall }: Visit): Moderating {
-  const { moderation, gossip } = session;
+  const { moderation, members } = session;
   return {
     drawName(member) {
       const taken = new TakenNames(moderation.names.values());
@@ -61,11 +61,11 @@ export function moderatingOf({ facilitator, session, hall }: Visit): Moderating 
         name: moderation.nameOf(id),
         nameBefore: moderation.nameOf(was),
         isStillHere:
-          Boolean(gossip.members.get(was)?.present) ||
+          Boolean(members.get(was)?.present) ||
           hall.guests.some((guest) => guest.id === was && guest.isPresent),
       })),
     drawNames(drawn) {
-      const people = gossip.members.present().map(({ id }) => id);
+      const people = members.present().map(({ id }) => id);
       return facilitator.moderate(drawn ? drawNames(people) : () => ({ drawn: null }));
     },
     written: () => writtenOf(moderation, session.id),

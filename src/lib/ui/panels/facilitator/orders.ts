@@ -6,9 +6,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { PaceChoice } from '#protocols/shared/contract/timing.ts';
 import type { RoomProtocolName } from '#protocols/registry.ts';
 import type { Door } from '#signaling/rules/authority.ts';
-import type { PrinterGuard, PrinterSwitches } from '#features/printer/device/messages.ts';
 import type { Sides } from '#runtime/room/charter/charter.ts';
-import type { Facilitator } from '#runtime/room/charter/facilitator.ts';
 import { bringAndLink } from '#runtime/room/entry/hall-moves.ts';
 import type { Visit } from '#runtime/room/entry/room-entry.ts';
 import type { Drawn } from '#runtime/room/epoch/split.ts';
@@ -30,8 +28,6 @@ export interface Orders extends Moderating, Seating {
   newEpoch(plan: EpochChoice): Promise<void>;
   /** Sends everybody drawn to the room of its group. */
   split(groups: readonly (readonly Drawn[])[]): Promise<void>;
-  /** Splits the room into two banks; at least four people. */
-  openBanks: Facilitator['openBanks'];
   /** Calls the groups back to this room. */
   callBack(): Promise<void>;
   freeze(frozen: boolean): Promise<void>;
@@ -40,10 +36,6 @@ export interface Orders extends Moderating, Seating {
   /** Cuts all links between the two sides. */
   partition(sides: Sides): Promise<void>;
   healAll(): Promise<void>;
-  /** Puts a new printer into this tab, in the place of any other. */
-  openPrinter(guard: PrinterGuard): Promise<void>;
-  switchPrinter(change: Partial<PrinterSwitches>): Promise<void>;
-  closePrinter(): Promise<void>;
   setEntry(entry: Door['entry']): Promise<void>;
   /** Approves guests who wait, or undoes their removal. */
   admit(guests: readonly MemberId[]): Promise<void>;
@@ -74,7 +66,7 @@ export interface Orders extends Moderating, Seating {
 /** @param say shows a sentence to the person; an empty one clears it. */
 export function ordersOf(visit: Visit, say: (problem: string) => void): Orders {
   const { facilitator, door, session } = visit;
-  const { pairing } = session.gossip;
+  const { pairing } = session;
 
   /** The choices of the lobby that are still being written. A start must not overtake them. */
   let choices: Promise<unknown> = Promise.resolve();
@@ -92,13 +84,11 @@ export function ordersOf(visit: Visit, say: (problem: string) => void): Orders {
   return {
     ...moderatingOf(visit),
     ...seatingOf(visit),
-    ...printingOf(visit),
     newEpoch,
     chooseProtocol: (protocol) => beforeStart(facilitator.setProtocol(protocol)),
     turnSwitch: (name, on) => beforeStart(facilitator.turnSwitch(name, on)),
     chooseProfile: (profile) => beforeStart(facilitator.setProfile(profile)),
     split: (groups) => facilitator.split(groups),
-    openBanks: (owners, plan) => facilitator.openBanks(owners, plan),
     callBack: () => facilitator.callBack(),
     freeze: (frozen) => facilitator.freeze(frozen),
     playByHand: () => facilitator.playByHand(),
@@ -140,22 +130,5 @@ export function ordersOf(visit: Visit, say: (problem: string) => void): Orders {
       const voters = plannedVoters(session).map((id) => (id === bot.id ? person.id : id));
       say(await reseat(visit, [...new Set(voters)]));
     },
-  };
-}
-
-function printingOf({
-  facilitator,
-  session,
-}: Visit): Pick<Orders, 'openPrinter' | 'switchPrinter' | 'closePrinter'> {
-  return {
-    openPrinter: (guard) =>
-      facilitator.setPrinter({
-        tab: session.id,
-        id: session.options.clock.wallClock(),
-        guard,
-        waitsAtRandom: true,
-      }),
-    switchPrinter: (change) => facilitator.switchPrinter(change),
-    closePrinter: () => facilitator.setPrinter(null),
   };
 }

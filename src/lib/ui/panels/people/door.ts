@@ -55,7 +55,7 @@ export function doorOf({ session, door }: Pick<Visit, 'session' | 'door'>): Door
     guests: guests.map(({ id, since }) => ({ id, name: nameTag(id), since })),
     unlinked: guests
       .filter(({ hasLinked, since }) => !hasLinked && now - since >= linkedWithinMs)
-      .filter(({ id }) => session.gossip.members.get(id)?.present)
+      .filter(({ id }) => session.members.get(id)?.present)
       .map(({ id }) => id),
     lastRemoved: door.lastRemoved,
     isRemovedFull: session.door.removed.length >= authorityLimits.removedMax,

@@ -59,9 +59,9 @@ export interface PeopleSheetView {
 }
 
 function floodOf(session: RoomSession, member: MemberId): FloodView | null {
-  const { gossip, guard, moderation } = session;
+  const { overspenders, guard, moderation } = session;
   const { removed } = moderation.rules;
-  const all = gossip.overspenders.reportersOf(member).filter((id) => !removed.has(id));
+  const all = overspenders.reportersOf(member).filter((id) => !removed.has(id));
   if (all.length === 0) return null;
   return {
     isSeenHere: all.includes(session.id),
@@ -71,9 +71,9 @@ function floodOf(session: RoomSession, member: MemberId): FloodView | null {
 }
 
 export function peopleOf(session: RoomSession): PeopleView {
-  const { moderation, gossip } = session;
+  const { moderation } = session;
   const { given, drawn, blank, hidden, removed } = moderation.rules;
-  const members = gossip.members.all().filter(({ id, name, present }) => {
+  const members = session.members.all().filter(({ id, name, present }) => {
     return present || name !== '' || removed.has(id);
   });
   return {

@@ -35,9 +35,9 @@ const needLinks =
 const drawnMin = 4;
 
 export function splitOf(session: RoomSession, signaling: SignalingView): SplitView {
-  const { facilitators, gossip, charter, mesh, relays } = session;
+  const { facilitators, members, charter, mesh, relays } = session;
   const stay = new Set([...facilitators, ...(charter?.bots.map(({ id }) => id) ?? [])]);
-  const others = gossip.members
+  const others = members
     .present()
     .filter(({ id }) => !stay.has(id))
     .map(({ id, wantsSeat }) => ({ id, wantsSeat, name: nameTag(id) }));

@@ -16,8 +16,8 @@ const everyMs = 1_000;
 const ignore = (): void => undefined;
 
 type Seen = Pick<RoomView, 'header' | 'seats' | 'store'> & {
-  /** It takes the place of the seats. */
-  readonly printer: Scene | null;
+  /** That of an activity. It takes the place of the seats. */
+  readonly activityScene: Scene | null;
   readonly people: People;
 };
 
@@ -48,12 +48,12 @@ export function showInHall({ hall, session }: Visit, seen: () => Seen): () => vo
 
 /** `null` before the first epoch. */
 function hallClusterOf(seen: Seen, lost: readonly LostWrite[]): HallCluster | null {
-  const { header, seats, store, printer } = seen;
+  const { header, seats, store, activityScene } = seen;
   if (seats.length === 0) return null;
   const newest = store.entries.slice(0, hallLimits.entriesMax);
   return {
     protocol: header.protocolTitle,
-    scene: printer ?? sceneOf(seats, header.quorum),
+    scene: activityScene ?? sceneOf(seats, header.quorum),
     entries: newest.map(({ key, value }) => [shortened(key), shortened(value)]),
     total: store.total,
     isUnordered: protocolNamed(header.protocol).isUnordered === true,

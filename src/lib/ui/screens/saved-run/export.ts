@@ -5,8 +5,8 @@ import type { RoomSession } from '#runtime/room/session.ts';
 import { download } from '#ui/base/kit/download.ts';
 
 /** Saves what was signed in this epoch, for `npm run verify`. Does nothing if the protocol signs nothing. */
-export async function saveTranscript({ forensics, gossip, options }: RoomSession): Promise<void> {
-  const { newest } = gossip.keeper;
+export async function saveTranscript({ forensics, keeper, options }: RoomSession): Promise<void> {
+  const { newest } = keeper;
   const text = newest && (await forensics.transcript(newest));
   if (text === null) return;
   const epoch = newest?.charter.genesis?.genesis.epoch ?? 0;

@@ -5,7 +5,7 @@ import { protocolNamed } from '#protocols/registry.ts';
 import { EvidenceArchive } from '#runtime/room/accountability/evidence-archive.ts';
 import { settingOf, type Genesis } from '#runtime/room/epoch/genesis.ts';
 import { roomMessageSchema } from '#runtime/room/messages.ts';
-import type { SessionNews } from '#runtime/room/session.ts';
+import type { SessionNews } from '#runtime/room/session-events.ts';
 import type { ForensicsView } from '#ui/cluster/lies/forensics.ts';
 import type { Proposals } from '#ui/cluster/model/story/proposals.ts';
 import { convictionOf, forkOf, type Cast } from '#ui/cluster/model/story/verdicts.ts';

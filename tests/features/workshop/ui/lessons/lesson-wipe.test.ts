@@ -1,6 +1,8 @@
 /** A conductor sends the step of a lesson in which a disk is wiped, and says that bots act for everybody. */
 import { expect, test } from 'vitest';
 import { TabControls } from '#runtime/room/controls.ts';
+import type { LessonMessage } from '#features/workshop/lessons/messages.ts';
+import { ActivityChannel } from '#runtime/room/router.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import { aNewDisk } from '#features/workshop/lessons/content/crashes/a-new-disk.ts';
 import { Service } from '#protocols/shared/contract/service.ts';
@@ -18,13 +20,31 @@ import { r } from '../../../../protocols/fixtures/ids.ts';
 const conductor = r(0);
 const self = r(1);
 const cast = (['L', 'A', 'B', 'Z'] as const).map((role, i) => ({ role, id: r(i), isBot: false }));
-const run = { ...firstRun(aNewDisk, cast, 1), step: 1, phase: 'watch', epoch: 1, isLate: true };
-const workshop = { run, cards: [], agenda: null, isScored: false, past: [] };
+const run = {
+  ...firstRun(aNewDisk, cast, 1),
+  step: 1,
+  phase: 'watch',
+  epoch: 1,
+  isLate: true,
+} as const;
+const workshop = {
+  run,
+  cards: [],
+  agenda: null,
+  isScored: false,
+  best: [],
+  isByName: false,
+  past: [],
+};
 const core = raft.create({ self, voters: [self], timing: profiles.fast, service: new Service() });
 const batch = { incarnation: 1, summary: raft.summarize(core.state), sent: {}, events: [] };
 
 async function isWiped(who: 'guest' | 'deputy' | 'bot', group: object | null): Promise<boolean> {
   const listeners: ((news: unknown) => void)[] = [];
+  const channel = new ActivityChannel<LessonMessage>({
+    say: () => undefined,
+    tellAll: () => undefined,
+  });
   const kept = Promise.resolve({ ok: true });
   const seat = { role: who === 'bot' ? 'bot' : 'member', get: () => kept, put: () => kept };
   const session = {
@@ -37,7 +57,9 @@ async function isWiped(who: 'guest' | 'deputy' | 'bot', group: object | null): P
     mesh: { ownFaults: [], heal: () => undefined },
     forensics: { lying: [] },
     freeze: {},
-    gossip: { say: () => undefined, attendance: { isHere: () => true } },
+    router: { channel: () => channel },
+    attendance: { isHere: () => true },
+    presence: { wantsSeat: false },
     setSecret: () => undefined,
     listen: (listener: (news: unknown) => void) => listeners.push(listener),
   };
@@ -50,12 +72,8 @@ async function isWiped(who: 'guest' | 'deputy' | 'bot', group: object | null): P
   let wipes = 0;
   controls.onWipe = () => wipes++;
   await new Promise((resolve) => setTimeout(resolve));
-  for (const news of [
-    { type: 'steps', from: self, batch },
-    { type: 'lesson', from: conductor, version: 1, workshop, progress: noProgress },
-  ]) {
-    for (const listener of listeners) listener(news);
-  }
+  for (const listener of listeners) listener({ type: 'steps', from: self, batch });
+  channel.deliver(conductor, { type: 'lesson', version: 1, workshop, progress: noProgress });
   return wipes > 0;
 }
 

@@ -1,11 +1,8 @@
 /** The words of the field that screens use, each with one plain sentence and the lesson that shows it. */
 import { splitVerbatim, type Piece } from '#ui/base/translation/verbatim.ts';
 
-/**
- * `programs`: what clients build on a cluster, such as a lock. A dictionary: a game's own words, which load with the game.
- * Everything else is about `protocols`.
- */
-export type GlossarySubject = 'protocols' | 'programs' | Dictionary;
+/** `protocols`: the words below. A dictionary: a game's own words, which load with the game. */
+export type GlossarySubject = 'protocols' | Dictionary;
 
 interface Dictionary {
   readonly byForm: ReadonlyMap<string, Word>;
@@ -276,40 +273,6 @@ export const glossary: readonly Word[] = [
   ),
 ];
 
-/** Words that are explained only where programs are the subject. There they replace the meanings above. */
-export const programWords: readonly Word[] = [
-  word(
-    'lock',
-    'who-has-the-printer',
-    'A lock is a key in the store that names the one program that may use something now.',
-  ),
-  word(
-    'lease',
-    'who-has-the-printer',
-    'A lease is the time for which a program holds a lock without renewing it, by its own clock.',
-  ),
-  word(
-    'ticket',
-    'who-has-the-printer',
-    'A ticket, or fencing token, is a number that rises each time somebody takes the lock.',
-  ),
-  word(
-    'fencing',
-    'who-has-the-printer',
-    'With fencing, a resource refuses a holder whose ticket is lower than one that it has already seen.',
-  ),
-  word(
-    'session',
-    'who-is-here',
-    'A session is a key that a device keeps renewing, so that others can tell when it is gone.',
-  ),
-  word(
-    'watch, watches',
-    'who-is-here',
-    'A watch tells a program each change of some keys, in the order of the log.',
-  ),
-];
-
 /** Of two forms that begin alike, the earlier one counts. */
 export function dictionaryOf(words: readonly Word[]): Dictionary {
   const byForm = new Map(
@@ -321,10 +284,7 @@ export function dictionaryOf(words: readonly Word[]): Dictionary {
   return { byForm, forms };
 }
 
-const dictionaries = {
-  protocols: dictionaryOf(glossary),
-  programs: dictionaryOf([...glossary, ...programWords]),
-};
+const protocolDictionary = dictionaryOf(glossary);
 
 export interface TextPiece extends Piece {
   readonly word: Word | null;
@@ -345,7 +305,7 @@ export function piecesOf(text: string, subject: GlossarySubject = 'protocols'): 
 }
 
 function splitAtWords({ text, isVerbatim }: Piece, subject: GlossarySubject): TextPiece[] {
-  const { byForm, forms } = typeof subject === 'string' ? dictionaries[subject] : subject;
+  const { byForm, forms } = subject === 'protocols' ? protocolDictionary : subject;
   return (isVerbatim ? [text] : text.split(forms))
     .filter((one) => one !== '')
     .map((one) => ({ text: one, isVerbatim, word: byForm.get(one.toLowerCase()) ?? null }));

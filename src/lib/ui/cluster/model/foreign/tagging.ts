@@ -11,7 +11,7 @@ import {
 import type { Moderation } from '#runtime/room/moderation/moderation.ts';
 import type { ValueParts } from '#runtime/room/moderation/value-parts.ts';
 import type { WriterClaim, TextKind, Writers } from '#runtime/room/moderation/writers.ts';
-import type { SessionNews } from '#runtime/room/session.ts';
+import type { SessionNews } from '#runtime/room/session-events.ts';
 import { keepText } from './kept.ts';
 import { textTag, valueTag } from './tags.ts';
 

@@ -11,7 +11,7 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import { cuts, type LinkFault } from '#runtime/controls/link-fault.ts';
 import { isLater, type LogicalMoment } from '#runtime/host/logical-clock.ts';
 import type { ShownEvent } from '#runtime/host/trace-wire.ts';
-import type { SessionNews } from '#runtime/room/session.ts';
+import type { SessionNews } from '#runtime/room/session-events.ts';
 import { DeviceClock } from './device-clock.ts';
 
 /**

@@ -12,7 +12,7 @@ import { type Door, type SignedOrder, signerOf } from '#signaling/rules/authorit
 import { otherSide, type Sides } from '#runtime/room/charter/charter.ts';
 import type { Adopted } from '#runtime/room/charter/charter-keeper.ts';
 import type { Genesis } from '#runtime/room/epoch/genesis.ts';
-import type { SessionNews } from '#runtime/room/session.ts';
+import type { SessionNews } from '#runtime/room/session-events.ts';
 import type { Cut } from './causal-order.ts';
 import { declaredWords } from './verdicts.ts';
 import { placeWords, type ReportedFork } from '../forks.ts';

@@ -59,9 +59,9 @@ function wordsFor(message: WaitingMessage, terms: Terms, tagging: Tagging): Mess
 }
 
 /** Takes a step, and tells everybody, so that the freeze does not lapse. */
-export function stepByHand({ run, freeze, gossip }: RoomSession, step: HandStep): void {
+export function stepByHand({ run, freeze, router }: RoomSession, step: HandStep): void {
   if (!freeze.isByHand) return;
   run?.step(step);
   freeze.prolong();
-  gossip.tellAll({ type: 'stepped' });
+  router.broadcast({ type: 'stepped' });
 }

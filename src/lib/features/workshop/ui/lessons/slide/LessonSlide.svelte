@@ -5,6 +5,7 @@
   import { fit } from '#ui/base/kit/fit.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import { setSubject } from '#ui/base/kit/glossary/subject.ts';
+  import { printerDictionary } from '#features/printer/ui/glossary.ts';
   import HeldScene from '#ui/cluster/scene/HeldScene.svelte';
   import Slide from '#ui/cluster/stage/Slide.svelte';
   import ItemBody from './ItemBody.svelte';
@@ -40,7 +41,9 @@
   }
   const { view, actions, room, live, scenario, corner, notes, ending, foot }: Props = $props();
   const { question, record, progress } = $derived(view);
-  setSubject(() => (view.look === 'paper' || view.look === 'sessions' ? 'programs' : 'protocols'));
+  setSubject(() =>
+    view.look === 'paper' || view.look === 'sessions' ? printerDictionary : 'protocols',
+  );
   const isWall = $derived(room?.isWall ?? false);
   const own = $derived(isWall ? null : view.own);
   const secrets = $derived(own ? [...own.secrets, ...own.testimonies] : []);

@@ -1,0 +1,38 @@
+/** The list of all that people can do in a room on top of its cluster. features/README.md says how to change it. */
+import { banksUi } from '#features/banks/ui/activity.ts';
+import { printerUi } from '#features/printer/ui/activity.ts';
+import { lessonsActivity } from '#features/workshop/activity.ts';
+import type { Activity } from '#runtime/room/activity.ts';
+import type { Visit } from '#runtime/room/entry/room-entry.ts';
+import type { Orders } from '#ui/panels/facilitator/orders.ts';
+import { ActivityController, type ActivityUi } from '#ui/screens/room/activity.svelte.ts';
+
+const uis = {
+  printer: printerUi,
+  banks: banksUi,
+};
+
+/** The data halves, for the sessions. Lessons have no other half: the room's screen builds them itself. */
+export const activities: readonly Activity[] = [
+  lessonsActivity,
+  ...Object.values(uis).map(({ activity }) => activity),
+];
+
+type ControllerOf<Ui> =
+  Ui extends ActivityUi<infer Config, infer Instance>
+    ? ActivityController<Config, Instance>
+    : never;
+
+/** A member's controllers: each by its name with its own types, and `all` for code that treats them alike. */
+export type ActivityControllers = {
+  readonly [Name in keyof typeof uis]: ControllerOf<(typeof uis)[Name]>;
+} & { readonly all: readonly ActivityController[] };
+
+export function openControllers(visit: Visit, orders: Orders): ActivityControllers {
+  // A controller gives its UI only that UI's own config and instance. The compiler cannot follow this through a list.
+  const named = Object.entries(uis as unknown as Record<string, ActivityController['ui']>).map(
+    ([name, ui]) => [name, new ActivityController(ui, visit, orders)] as const,
+  );
+  const all: ActivityControllers['all'] = named.map(([, controller]) => controller);
+  return { ...Object.fromEntries(named), all } as ActivityControllers;
+}

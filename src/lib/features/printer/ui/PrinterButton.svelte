@@ -1,0 +1,21 @@
+<script lang="ts">
+  import type { PrinterOrder } from '#features/printer/device/messages.ts';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import type { StartButtonProps } from '#ui/screens/room/activity.svelte.ts';
+  import { openPrinter } from './controller.ts';
+  import type { PrinterInRoom } from './in-room.svelte.ts';
+
+  /** Opens a printer in a running room that has none. */
+  const { controller, place, onStart }: StartButtonProps<PrinterOrder, PrinterInRoom> = $props();
+
+  function start() {
+    onStart?.();
+    void openPrinter(controller, 'lock');
+  }
+</script>
+
+{#if place !== 'lobby' && !controller.config}
+  <button class:quiet={place === 'wall'} type="button" onclick={start}>
+    {#if place === 'controls'}<Icon name="printer" />{/if}Printer
+  </button>
+{/if}

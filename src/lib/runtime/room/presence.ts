@@ -1,0 +1,137 @@
+/** Keeps the list of members up to date: tells the others about this member, and notes what they say of themselves. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
+import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
+import type { Attendance } from './charter/attendance.ts';
+import type { DeviceReport } from './entry/device.ts';
+import { keepWantsSeat } from './entry/room-record.ts';
+import type { Members } from './members.ts';
+import type { RoomMessage } from './messages.ts';
+import type { Messenger } from './relays/messenger.ts';
+import type { RoomRouter } from './router.ts';
+import type { Seat } from './seats/seats.ts';
+
+/** Changed links are announced after this many quiet ms, and at the latest after {@link linksWaitMs}. */
+const linksQuietMs = 500;
+const linksWaitMs = 4_000;
+
+/** Tabs learn the route to a member from the messages that it wrote, so each member writes one this often, in ms. */
+const remindMs = 5_000;
+
+type Introduction = Extract<RoomMessage, { type: 'member' }>;
+
+export interface PresenceTrackerOptions {
+  readonly seat: Seat;
+  readonly code: string;
+  readonly clock: Clock;
+  readonly wantsSeat: boolean;
+  readonly members: Members;
+  readonly attendance: Pick<Attendance, 'heard'>;
+  readonly router: Pick<RoomRouter, 'send' | 'broadcast'>;
+  readonly messenger: Pick<Messenger, 'linked' | 'clusterMembers'>;
+  readonly facilitators: () => readonly MemberId[];
+  /** What a new link is sent after this member's introduction. */
+  readonly greeting: () => readonly RoomMessage[];
+  /** A member has changed. */
+  readonly changed: () => void;
+}
+
+export class PresenceTracker {
+  readonly #options: PresenceTrackerOptions;
+  readonly #greeted = new MemberMap<number | null>();
+  #wantsSeat: boolean;
+  #introducedAt = -Infinity;
+  /** Link changes not announced yet: since when, and the timer that will announce them. */
+  #pending: { readonly since: number; readonly timer: TimerHandle } | null = null;
+
+  constructor(options: PresenceTrackerOptions) {
+    const { seat, wantsSeat, members } = options;
+    this.#options = options;
+    this.#wantsSeat = wantsSeat;
+    members.note(seat.id, { name: seat.name, present: true, wantsSeat });
+  }
+
+  get wantsSeat(): boolean {
+    return this.#wantsSeat;
+  }
+
+  setWantsSeat(wantsSeat: boolean): void {
+    const { seat, code, members } = this.#options;
+    this.#wantsSeat = wantsSeat;
+    void keepWantsSeat(seat, code, wantsSeat);
+    members.note(seat.id, { wantsSeat });
+    this.introduce();
+  }
+
+  /** Tells everybody this tab's links, and whether it wants a seat. */
+  introduce(): void {
+    const { clock, router } = this.#options;
+    if (this.#pending) clock.clear(this.#pending.timer);
+    this.#pending = null;
+    this.#introducedAt = clock.now();
+    router.broadcast(this.#introduction());
+  }
+
+  /**
+   * To be called every second or two. Relayed messages find no route to a member that has long been silent, and a
+   * silent facilitator counts as gone.
+   */
+  remind(): void {
+    const { clock, messenger, seat, facilitators } = this.#options;
+    if (messenger.clusterMembers === null) return;
+    const mustWrite = !messenger.clusterMembers.has(seat.id) || facilitators().includes(seat.id);
+    if (mustWrite && clock.now() - this.#introducedAt >= remindMs) this.introduce();
+  }
+
+  /**
+   * A link came up or went down. While n members gather, this happens n times in each tab. To announce each change to
+   * everybody would take n³ messages.
+   */
+  linksChanged(): void {
+    const { clock, seat, messenger, members } = this.#options;
+    if (!members.note(seat.id, { linkedWith: messenger.linked() })) return;
+    const now = clock.now();
+    const since = this.#pending?.since ?? now;
+    if (this.#pending) clock.clear(this.#pending.timer);
+    const wait = Math.min(linksQuietMs, Math.max(0, since + linksWaitMs - now));
+    this.#pending = { since, timer: clock.setTimeout(() => this.introduce(), wait) };
+  }
+
+  /**
+   * Sends a member all that it may have missed, in one frame. `since`: when its link came up. Each link gets this
+   * once: a member that was only silent for a while has lost nothing.
+   */
+  greet(peer: MemberId, since: number | null): void {
+    const { members, router, greeting } = this.#options;
+    // The signaling server may have dropped this member while it was silent.
+    members.note(peer, { present: true });
+    if (this.#greeted.get(peer) === since) return;
+    this.#greeted.set(peer, since);
+    router.send(peer, this.#introduction(), ...greeting());
+  }
+
+  /** Tells everybody what this device can do, and what it measured. */
+  reportDevice(device: DeviceReport): void {
+    const { seat, router } = this.#options;
+    router.broadcast(device);
+    this.onDevice(seat.id, device);
+  }
+
+  onIntroduction(from: MemberId, { wantsSeat, linkedWith }: Introduction): void {
+    const { attendance, members, changed } = this.#options;
+    attendance.heard(from);
+    members.note(from, { wantsSeat, linkedWith, present: true });
+    changed();
+  }
+
+  onDevice(from: MemberId, device: DeviceReport): void {
+    const { members, changed } = this.#options;
+    members.note(from, { device });
+    changed();
+  }
+
+  #introduction(): Introduction {
+    const { messenger } = this.#options;
+    return { type: 'member', wantsSeat: this.#wantsSeat, linkedWith: messenger.linked() };
+  }
+}

@@ -1,0 +1,52 @@
+/** What a session tells its listeners. */
+import type { MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Evidence } from '#protocols/shared/kit/evidence/evidence.ts';
+import type { LinkFault } from '#runtime/controls/link-fault.ts';
+import type { TraceBatch } from '#runtime/host/trace-wire.ts';
+import type { LinkStatus } from '#runtime/mesh/transport.ts';
+import type { Settled } from '#runtime/tab/client/client-machine.ts';
+import type { ValuePart } from '#runtime/tab/worker-messages.ts';
+import type { ProvedFork } from './accountability/evidence-archive.ts';
+import type { Adopted } from './charter/charter-keeper.ts';
+import type { ControlsNews } from './controls.ts';
+import type { EpochNews, EpochRun } from './epoch/epoch-run.ts';
+import type { Declaration, LookBackOrder, MachineReport } from './messages.ts';
+
+/** Events of a session, for screens and tests. */
+export type SessionNews =
+  /** Something has changed that listeners read again as a whole: members, links, charter, phase, machine or device. */
+  | { readonly type: 'changed' }
+  | ({ readonly type: 'charter' } & Adopted)
+  | { readonly type: 'steps'; readonly from: ReplicaId; readonly batch: TraceBatch<unknown> }
+  | { readonly type: 'machine'; readonly from: ReplicaId; readonly report: MachineReport }
+  /** Faults that a member declares for its links. They may cut it off. */
+  | { readonly type: 'faults'; readonly from: ReplicaId; readonly faults: readonly LinkFault[] }
+  /** The store: of this tab's replica, or of a voter if this tab has no copy. */
+  | {
+      readonly type: 'store';
+      readonly from: ReplicaId;
+      readonly entries: readonly (readonly [key: string, value: string])[];
+      /** Who wrote each of `entries`, as far as `from` knows. */
+      readonly writers: readonly (MemberId | null)[];
+      /** For each of `entries` the parts of its value; none if its writer wrote all of it. */
+      readonly parts?: readonly (readonly ValuePart[])[];
+      readonly total: number;
+    }
+  | ControlsNews
+  | Settled
+  | Extract<EpochNews, { type: 'watched' }>
+  | { readonly type: 'epoch'; readonly run: EpochRun }
+  | (LookBackOrder & { readonly from: MemberId })
+  | { readonly type: 'link'; readonly status: LinkStatus }
+  /** What a member declares about the honesty of its replica. */
+  | {
+      readonly type: 'declared';
+      readonly from: MemberId;
+      readonly before: Declaration;
+      readonly declaration: Declaration;
+    }
+  | { readonly type: 'convicted'; readonly evidence: Evidence }
+  /** `replica` claims another decision of `slot` than this tab's replica, and has not shown votes for it. */
+  | { readonly type: 'doubt'; readonly replica: ReplicaId; readonly slot: number }
+  /** Two ledgers contradict each other. Sent again when more is known. */
+  | { readonly type: 'forked'; readonly fork: ProvedFork };

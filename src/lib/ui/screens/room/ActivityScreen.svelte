@@ -1,0 +1,15 @@
+<script lang="ts">
+  import type { ActivityInstance, ActivityScreenProps } from './activity.svelte.ts';
+
+  /** Loads the screen of an activity that runs. */
+  const props: ActivityScreenProps<unknown, ActivityInstance<unknown>> = $props();
+  const ui = $derived(props.controller.ui);
+</script>
+
+{#key ui}
+  {#await ui.loadScreen() then { default: Screen }}
+    <Screen {...props} />
+  {:catch}
+    <p class="entering" role="alert">{props.controller.failureText}</p>
+  {/await}
+{/key}

@@ -9,8 +9,8 @@ FROM node:22-slim
 WORKDIR /synod
 COPY package.json package-lock.json .npmrc ./
 RUN npm ci --omit=dev --ignore-scripts && npm cache clean --force
-# The server shares its ids and keys with the protocols.
-COPY protocols/shared/contract protocols/shared/contract
+# The server shares ids, keys and collections with the protocols.
+COPY protocols/shared protocols/shared
 COPY signaling signaling
 COPY --from=build /synod/build build
 

@@ -31,6 +31,7 @@ import {
   anyFindings,
   asideFindings,
   bookFindings,
+  evictionFindings,
   lengthFindings,
   linesMax,
   markFindings,
@@ -289,6 +290,23 @@ const blind = `@ts-${'ignore'}`;
 hold('nothing is left for later, and the compiler looks everywhere', markFindings, {
   bad: [`// ${later}: x`, `/* ${broken} */`, `// ${blind}`].map(inCore),
   good: ['// what to do', 'const todo = 1;'].map(inCore),
+});
+
+hold('one bounded map evicts the oldest entries', evictionFindings, {
+  bad: [
+    'const [oldest] = this.#a.keys();\nif (this.#a.size > max) this.#a.delete(oldest);',
+    'const [first] = set;\nif (set.size > max) set.delete(first);',
+    'if (a.size > max) a.delete(a.keys().next().value);',
+    'if (a.size > max) a.delete([...a.keys()][0]);',
+    'for (const key of a.keys()) {\nif (a.size <= max) break;\na.delete(key);\n}',
+    'for (const key of set) if (set.size > max) set.delete(key);',
+    'if (a.size <= max) return;\nfor (const key of a.keys()) {\na.delete(key);\nbreak;\n}',
+  ].map(inCore),
+  good: [
+    'const [first] = a.values();\nif (a.size > 1) b.delete(first);',
+    'if (a.size > max) a.delete(Math.min(...a.keys()));',
+    'for (const key of a.keys()) if (key < a.size) a.delete(key);',
+  ].map(inCore),
 });
 
 hold('an import has one spelling', spellingFindings, {

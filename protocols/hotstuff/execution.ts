@@ -1,6 +1,7 @@
 /** Executes committed blocks, and takes checkpoints of the resulting state. */
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { ExecutedSlot } from '#protocols/shared/contract/protocol.ts';
+import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
 import { stableWrites, stoppedWrite } from './durable.ts';
 import type { Certificate, Checkpoint } from './messages.ts';
 import {
@@ -43,22 +44,15 @@ const digestsHeld = 8;
 export function takeCheckpoint({ state, context }: HotStuff, node: Node): void {
   if (node.height % state.setting.checkpointEvery !== 0) return;
   const snapshot = snapshotOf(node, state.index, context.service);
-  keepLast(state.snapshots, snapshotsHeld - 1);
+  evictOldest(state.snapshots, snapshotsHeld - 1);
   state.snapshots.set(node.height, snapshot);
   keepDigest(state, snapshot);
 }
 
 /** Keeps the digest of its own checkpoint, to check the blocks that name it (C15). */
 export function keepDigest({ checkpoints }: HotStuffState, { height, digest }: Checkpoint): void {
-  keepLast(checkpoints, digestsHeld - 1);
+  evictOldest(checkpoints, digestsHeld - 1);
   checkpoints.set(height, digest);
-}
-
-function keepLast(held: Map<number, unknown>, count: number): void {
-  for (const key of held.keys()) {
-    if (held.size <= count) return;
-    held.delete(key);
-  }
 }
 
 /** The checkpoint that a block on `parent` names. All replicas that may vote for the block have executed that much. */

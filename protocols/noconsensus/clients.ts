@@ -3,6 +3,7 @@ import type { Result, StampedRequest } from '#protocols/shared/contract/client.t
 import { executionOf } from '#protocols/shared/contract/commands.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
+import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
 import { merge } from './merging.ts';
 import type { MessageOf, Version } from './messages.ts';
 import { ancestorsAfter, compareStamps, hasRoomForClient } from './rules.ts';
@@ -93,12 +94,11 @@ function askOthers(step: StoreStep, operation: Operation): void {
 /** If too many operations wait, the oldest ends, and its client tries again (K11). */
 function wait({ state: { operations }, effects }: StoreStep, operation: Operation): void {
   operations.set(idOf(operation.request), operation);
-  const [oldest] = operations.values();
-  if (!oldest || operations.size <= limits.queriesWaitingMax) return;
-  const { client, seq } = oldest.request;
-  operations.delete(idOf(oldest.request));
-  const reply = { type: 'refused', seq, reason: 'overloaded', leader: null } as const;
-  effects.push({ type: 'reply', to: client, reply });
+  for (const [, oldest] of evictOldest(operations, limits.queriesWaitingMax)) {
+    const { client, seq } = oldest.request;
+    const reply = { type: 'refused', seq, reason: 'overloaded', leader: null } as const;
+    effects.push({ type: 'reply', to: client, reply });
+  }
 }
 
 function answer({ effects }: StoreStep, { client, seq }: StampedRequest, result: Result): void {

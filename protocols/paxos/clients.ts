@@ -6,6 +6,7 @@
 import type { ClientRequest } from '#protocols/shared/contract/client.ts';
 import { ownerOf, type ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
+import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
 import { listBytesMax, requestBytes } from '#protocols/shared/kit/requests/batches.ts';
 import { requestKey } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
@@ -50,8 +51,7 @@ function rememberUnanswered(
   for (const request of requests) unanswered.set(requestKey(request), request);
   for (const request of refused) unanswered.delete(requestKey(request));
   if (unanswered.size <= limits.requestsWaitingMax) return;
-  const oldest = [...unanswered.keys()].slice(0, -limits.requestsWaitingMax / 2);
-  for (const key of oldest) unanswered.delete(key);
+  evictOldest(unanswered, limits.requestsWaitingMax / 2);
 }
 
 /** Whether this replica has requests that it must bring into a slot. */

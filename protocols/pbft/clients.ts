@@ -6,6 +6,7 @@ import {
   type SignedRequest,
 } from '#protocols/shared/contract/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
+import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
 import { forwardTo } from '#protocols/shared/kit/requests/signed-requests.ts';
 import { takeRequests } from '#protocols/shared/slots/clients.ts';
 import { committedOutcome } from '#protocols/shared/slots/state.ts';
@@ -55,10 +56,7 @@ function onQueries(pbft: Pbft, queries: readonly ClientQuery[]): void {
     reads.delete(key);
     reads.set(key, { query, from });
   }
-  for (const key of reads.keys()) {
-    if (reads.size <= limits.queriesWaitingMax) break;
-    reads.delete(key);
-  }
+  evictOldest(reads, limits.queriesWaitingMax);
   answerReads(pbft);
 }
 

@@ -7,6 +7,7 @@
  * and says so. When Redis is back, it asks for the rooms to be merged (`found`).
  */
 import { Redis } from 'ioredis';
+import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
 import {
   sequentially,
   newProcessName,
@@ -250,7 +251,7 @@ export class RedisBus implements RoomBus {
   #giveUp(process: string): void {
     if (!this.#heard.delete(process)) return;
     this.#lost.add(process);
-    for (const oldest of this.#lost) if (this.#lost.size > lostMax) this.#lost.delete(oldest);
+    evictOldest(this.#lost, lostMax);
     this.#log.info('process lost');
     this.#events?.lost(process);
   }

@@ -152,6 +152,38 @@ export function workerFindings(source: Source): string[] {
     .map((node) => at(source, node, 'write watchLoading(new Worker(…))'));
 }
 
+/** The bounded map itself, and the limit on connections, which passes over those that are open WebSockets. */
+const mayEvictByHand = [
+  'protocols/shared/kit/collections/bounded-map.ts',
+  'signaling/network/connections.ts',
+];
+
+/** Ways to get the oldest entry of the collection `c`. */
+const readsOldest = [
+  // const [oldest] = c.keys();
+  /const \[\w+\] = (?<c>[\w.#]+?)(\.(keys|values)\(\))?;/g,
+  // c.keys().next()
+  /(?<c>[\w.#]+)\.(keys|values|entries)\(\)\.next\(\)/g,
+  // [...c.keys()][0]
+  /\[\.\.\.(?<c>[\w.#]+?)(\.keys\(\))?\]\[0\]/g,
+  // for (const key of c.keys()), if its first statement asks for the size, or its second one leaves the loop
+  /of (?<c>[\w.#]+?)(\.keys\(\))?\)\s+(\{\s+)?(if \(\k<c>\.size|\k<c>\.delete\(\w+\);\s+break)/g,
+];
+
+/** Code that gets the oldest entry of a collection, and within a few lines asks for its size and deletes from it. */
+export function evictionFindings({ path, text }: Source): string[] {
+  if (path.startsWith('tests/') || mayEvictByHand.includes(path)) return [];
+  const lines = text.split('\n');
+  return readsOldest
+    .flatMap((pattern) => [...text.matchAll(pattern)])
+    .flatMap(({ index, groups }) => {
+      const line = text.slice(0, index).split('\n').length;
+      const near = lines.slice(Math.max(0, line - 3), line + 3).join('\n');
+      const evicts = ['size', 'delete('].every((use) => near.includes(`${groups?.c}.${use}`));
+      return evicts ? [`${path}:${line} use BoundedMap or evictOldest (bounded-map.ts)`] : [];
+    });
+}
+
 /** Maximum lines per file. Files of protocols and tests may be longer, because each covers one topic as a whole. */
 export const linesMax = { '.svelte': 300, whole: 650, other: 500 } as const;
 

@@ -16,6 +16,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { otherThan, type Bit } from '#protocols/shared/contract/instances.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { messageOf, type AgreementStatement } from '#protocols/shared/kit/agreement/messages.ts';
+import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { sharesNeeded, type CoinName } from '#protocols/shared/kit/signatures/threshold.ts';
 import type { CoinNote } from '../events.ts';
@@ -111,7 +112,7 @@ const lookFirst: Kind = {
     const late = halfOf(behaviour, liar);
     const early = voters.filter((id) => id !== self && !late.includes(id));
     /** The shares of its newest rounds. */
-    const rounds = new Map<string, Map<ReplicaId, Signed<CoinName>>>();
+    const rounds = new BoundedMap<string, Map<ReplicaId, Signed<CoinName>>>(limits.roundsAheadMax);
     const tell = (to: readonly ReplicaId[], ...bodies: AgreementStatement[]) =>
       bodies.flatMap((body): CoinEffect[] => send(to, messageOf(self, body)));
     const votes = (
@@ -128,7 +129,6 @@ const lookFirst: Kind = {
       const known = rounds.get(`${instance} ${round}`);
       const shares = known ?? new Map<ReplicaId, Signed<CoinName>>();
       rounds.set(`${instance} ${round}`, shares);
-      if (rounds.size > limits.roundsAheadMax) rounds.delete([...rounds.keys()][0] ?? '');
       const isNew = kind === 'COIN' && !shares.has(statement.signer);
       if (isNew) shares.set(statement.signer, statement as Signed<CoinName>);
       if (isNew && shares.size === sharesNeeded(voters.length)) {

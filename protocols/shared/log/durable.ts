@@ -7,6 +7,7 @@ import { integerSchema } from '#protocols/shared/contract/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { DurableState, Json, Write } from '#protocols/shared/contract/replica.ts';
+import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
 import { damage } from '#protocols/shared/kit/damage.ts';
 import { requestKey } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { slicesOf } from '#protocols/shared/kit/encoding/slices.ts';
@@ -138,10 +139,7 @@ function rememberRemoved({ log, removed }: LogState, first: number): void {
     const entry = entryAt(log, index);
     if (entry?.kind === 'command') removed.set(requestKey(entry.request), index);
   }
-  for (const key of removed.keys()) {
-    if (removed.size <= limits.removedRequestsMax) return;
-    removed.delete(key);
-  }
+  evictOldest(removed, limits.removedRequestsMax);
 }
 
 /**

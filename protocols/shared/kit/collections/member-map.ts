@@ -1,4 +1,5 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { BoundedMap } from './bounded-map.ts';
 
 /** Many times the members and bots of a full room. */
 export const membersKeptMax = 1_024;
@@ -7,12 +8,9 @@ export const membersKeptMax = 1_024;
  * A map by member that keeps the {@link membersKeptMax} entries that were set last. Keys are free, so a guest who
  * returns with new ones would fill a plain map.
  */
-export class MemberMap<V> extends Map<MemberId, V> {
-  override set(member: MemberId, value: V): this {
-    this.delete(member);
-    super.set(member, value);
-    if (this.size > membersKeptMax) this.delete(this.keys().next().value as MemberId);
-    return this;
+export class MemberMap<V> extends BoundedMap<MemberId, V> {
+  constructor() {
+    super(membersKeptMax, 'write');
   }
 
   /** The entry of `member`, which `create` makes if there is none. */

@@ -1,4 +1,5 @@
 /** Keeps, for each signer, a limited number of statements that may convict it later. The same for every protocol. */
+import { BoundedMap } from '../collections/bounded-map.ts';
 import {
   prove,
   type Accountability,
@@ -28,10 +29,10 @@ export interface WatchRules<S extends Statement> {
 
 interface SignerRecord<S extends Statement> {
   /** The first statement of each topic, oldest first. */
-  readonly small: Map<string, Signed<S>>;
-  readonly large: Map<string, Signed<S>>;
+  readonly small: BoundedMap<string, Signed<S>>;
+  readonly large: BoundedMap<string, Signed<S>>;
   /** By topic: unverified statements, on topics without a verified one. */
-  readonly unverified: Map<string, Signed<S>>;
+  readonly unverified: BoundedMap<string, Signed<S>>;
   /** Kinds and topics already reported. */
   readonly told: Set<string>;
 }
@@ -47,9 +48,9 @@ export class StatementWatch<S extends Statement> implements EvidenceWatch<S> {
     this.#verification = verification;
     for (const voter of verification.voters) {
       this.#records.set(voter, {
-        small: new Map(),
-        large: new Map(),
-        unverified: new Map(),
+        small: new BoundedMap(limits.statementsWatchedMax),
+        large: new BoundedMap(limits.largeStatementsWatchedMax),
+        unverified: new BoundedMap(limits.statementsWatchedMax),
         told: new Set(),
       });
     }
@@ -85,7 +86,7 @@ export class StatementWatch<S extends Statement> implements EvidenceWatch<S> {
       this.#suspects.push(statement);
       return;
     }
-    keepBounded(record.unverified, topic, statement, limits.statementsWatchedMax);
+    record.unverified.set(topic, statement);
   }
 
   takeSuspects(): readonly Signed<S>[] {
@@ -109,8 +110,7 @@ export class StatementWatch<S extends Statement> implements EvidenceWatch<S> {
       this.#tryToConvict(record, [known, statement], topic, found);
       return;
     }
-    const max = isLarge(body) ? limits.largeStatementsWatchedMax : limits.statementsWatchedMax;
-    keepBounded(kept, topic, statement, max);
+    kept.set(topic, statement);
     this.#tryToConvict(record, [statement], topic, found);
     const among = rivalsAmong(body);
     if (among === 'none') return;
@@ -165,21 +165,6 @@ export class StatementWatch<S extends Statement> implements EvidenceWatch<S> {
       found.push(evidence);
     }
   }
-}
-
-function keepBounded<S extends Statement>(
-  kept: Map<string, Signed<S>>,
-  topic: string,
-  statement: Signed<S>,
-  max: number,
-): void {
-  if (kept.size >= max) {
-    for (const oldest of kept.keys()) {
-      kept.delete(oldest);
-      break;
-    }
-  }
-  kept.set(topic, statement);
 }
 
 /**

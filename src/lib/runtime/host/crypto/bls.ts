@@ -7,6 +7,7 @@ import { bls12_381 } from '@noble/curves/bls12-381.js';
 import { hkdf } from '@noble/hashes/hkdf.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { utf8ToBytes } from '@noble/hashes/utils.js';
+import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 import { isBitmap, type Aggregate } from '#protocols/shared/kit/signatures/aggregate.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
@@ -100,8 +101,8 @@ export class BlsScheme implements AggregateScheme {
   readonly #hexKeys: readonly string[];
   #keys: readonly Key[] | null = null;
   /** By bitmap. */
-  readonly #sums = new Map<number, Key>();
-  readonly #decoded = new Map<string, Share | null>();
+  readonly #sums = new BoundedMap<number, Key>(sumsMax);
+  readonly #decoded = new BoundedMap<string, Share | null>(decodedMax);
   readonly #good = new RecentSignatures(limits.recentAggregates);
 
   /** @param keys of members who proved that they have the secrets. Without that, an aggregate proves nothing. */
@@ -141,7 +142,6 @@ export class BlsScheme implements AggregateScheme {
     for (const [place, key] of this.#keys.entries()) {
       if ((signers >>> place) & 1) sum = sum.add(key);
     }
-    forgetOldest(this.#sums, sumsMax);
     this.#sums.set(signers, sum);
     return sum;
   }
@@ -151,15 +151,9 @@ export class BlsScheme implements AggregateScheme {
     if (known !== undefined) return known;
     let point: Share | null = null;
     orFalse(() => (point = SharePoint.fromHex(share)).equals(point));
-    forgetOldest(this.#decoded, decodedMax);
     this.#decoded.set(share, point);
     return point;
   }
-}
-
-function forgetOldest(map: Map<unknown, unknown>, max: number): void {
-  const [oldest] = map.keys();
-  if (map.size >= max) map.delete(oldest);
 }
 
 /** Runs a replica's slow checks one at a time, so that the event loop can run other work in between. */

@@ -6,6 +6,7 @@
  */
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
+import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 import { inTurn } from '../turns.ts';
 import { importSecretKey } from './import-secret.ts';
 
@@ -44,13 +45,11 @@ export async function createSign(
 
 /** A verifier with its own cache of imported keys. `subtle` `null`: noble alone. */
 export function createVerify(subtle: SubtleCrypto | null): Verify {
-  const imported = new Map<string, Promise<CryptoKey | null>>();
+  const imported = new BoundedMap<string, Promise<CryptoKey | null>>(importedKeysMax);
   const importKey = (publicKey: Uint8Array): Promise<CryptoKey | null> => {
     const name = bytesToHex(publicKey);
     const known = imported.get(name);
     if (known) return known;
-    const [oldest] = imported.keys();
-    if (imported.size >= importedKeysMax && oldest !== undefined) imported.delete(oldest);
     const key = importPublicKey(publicKey, subtle);
     imported.set(name, key);
     return key;

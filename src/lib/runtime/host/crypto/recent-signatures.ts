@@ -1,4 +1,5 @@
 /** Caches good signatures, so that a statement that comes alone and then inside others is verified only once. */
+import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 
 export interface RecentBounds {
   /** Cached keys; a new one replaces the oldest. */
@@ -12,10 +13,11 @@ export interface RecentBounds {
 export class RecentSignatures {
   readonly #bounds: RecentBounds;
   /** The full signed text by key and signature: a known signature with another text proves nothing. */
-  readonly #byKey = new Map<string, Map<string, string>>();
+  readonly #byKey: BoundedMap<string, BoundedMap<string, string>>;
 
   constructor(bounds: RecentBounds) {
     this.#bounds = bounds;
+    this.#byKey = new BoundedMap(bounds.keysMax);
   }
 
   get size(): number {
@@ -27,19 +29,10 @@ export class RecentSignatures {
   }
 
   add(key: string, signature: string, text: string): void {
-    const { keysMax, signaturesMax, charactersMax } = this.#bounds;
+    const { signaturesMax, charactersMax } = this.#bounds;
     if (text.length > charactersMax) return;
-    let ofKey = this.#byKey.get(key);
-    if (!ofKey) {
-      if (this.#byKey.size >= keysMax) forgetOldest(this.#byKey);
-      this.#byKey.set(key, (ofKey = new Map()));
-    }
-    if (ofKey.size >= signaturesMax) forgetOldest(ofKey);
+    const ofKey = this.#byKey.get(key) ?? new BoundedMap<string, string>(signaturesMax);
+    this.#byKey.set(key, ofKey);
     ofKey.set(signature, text);
   }
-}
-
-function forgetOldest(map: Map<string, unknown>): void {
-  const [oldest] = map.keys();
-  if (oldest !== undefined) map.delete(oldest);
 }

@@ -5,6 +5,7 @@ import type { SignedRequest } from '#protocols/shared/contract/client.ts';
 import { ownerOf, type MemberId } from '#protocols/shared/contract/ids.ts';
 import { isAcceptableKey, memberIdOf } from '#protocols/shared/contract/keys.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
+import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 import {
   notYetSigned,
   requestText,
@@ -92,7 +93,7 @@ export class EpochVerifier implements Verifier {
   readonly #statements = new RecentSignatures(limits.recentStatements);
   readonly #requests = new RecentSignatures(limits.recentRequests);
   /** By key. */
-  readonly #clientKeys = new Map<string, ClientKey>();
+  readonly #clientKeys = new BoundedMap<string, ClientKey>(limits.clientKeysMax);
 
   /** @param keys 64 hex digits each. */
   constructor(
@@ -150,9 +151,6 @@ export class EpochVerifier implements Verifier {
     const known = this.#clientKeys.get(key);
     if (known) return known.owner === owner ? known : null;
     if (memberIdOf(hexToBytes(key)) !== owner) return null;
-    const [oldest] = this.#clientKeys.keys();
-    const isFull = this.#clientKeys.size >= limits.clientKeysMax;
-    if (isFull && oldest !== undefined) this.#clientKeys.delete(oldest);
     const acceptable = this.#crypto.inTurn(() => isAcceptableKey(hexToBytes(key)));
     const clientKey = { owner, acceptable };
     this.#clientKeys.set(key, clientKey);

@@ -16,6 +16,7 @@ import {
   utf8ToBytes,
 } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 import {
   shareText,
   type Signed,
@@ -120,12 +121,11 @@ export function dealtTo({ commitments, dealerKey, sealed }: Deal, place: number,
     }
     return parts;
   });
-  const made = new Map<string, string>();
+  const made = new BoundedMap<string, string>(sharesKeptMax);
   return (text: string, body: Statement): string => {
     if (!checked) throw new Error('the tab that started this epoch has dealt it a false key');
     const share = made.get(text) ?? hashedForShare(text).multiply(checked[secretOf(body)]).toHex();
     made.set(text, share);
-    if (made.size > sharesKeptMax) made.delete(made.keys().next().value as string);
     return share;
   };
 }

@@ -5,6 +5,7 @@
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ExecutedSlot } from '#protocols/shared/contract/protocol.ts';
+import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 
 /** Slots of this tab's replica that are remembered: a quarter of an hour in a room, seconds in a benchmark; 1 MB. */
 export const ownSlotsMax = 4_096;
@@ -49,7 +50,7 @@ const newInquiry = (pause: number): Inquiry => ({ pause, claims: 0, first: null,
 
 export class DivergenceDetector {
   /** Slots of this tab's replica, in order. */
-  readonly #own = new Map<number, ExecutedSlot>();
+  readonly #own = new BoundedMap<number, ExecutedSlot>(ownSlotsMax);
   /** The newest of them. */
   #last = 0;
   /** By other replica: its first claim about slots that this tab's replica has not executed yet. */
@@ -69,8 +70,6 @@ export class DivergenceDetector {
       if (digest === null && this.#own.has(n)) continue;
       this.#own.set(n, slot);
       this.#last = Math.max(this.#last, n);
-      const [oldest] = this.#own.keys();
-      if (this.#own.size > ownSlotsMax && oldest !== undefined) this.#own.delete(oldest);
     }
     for (const [replica, claim] of this.#waiting) {
       if (claim.n > this.#last) continue;

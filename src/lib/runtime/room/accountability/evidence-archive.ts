@@ -3,6 +3,7 @@
  * each other. Everything that others send is checked against the genesis before it is kept or passed on.
  */
 import * as v from 'valibot';
+import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 import {
   evidenceProblem,
   evidenceSchema,
@@ -75,7 +76,7 @@ export class EvidenceArchive {
   readonly #convictions = new Map<string, Evidence>();
   readonly #refused = new MemberMap<number>();
   /** By suspected slot: the certificates that replicas showed for it, each once. */
-  readonly #decisions = new Map<number, Map<string, Side>>();
+  readonly #decisions = new BoundedMap<number, Map<string, Side>>(slotsMax);
   #fork: ProvedFork | null = null;
   /** Statements that others sent for forensics. */
   #grounds: readonly Signed[] = [];
@@ -140,8 +141,6 @@ export class EvidenceArchive {
   inquire(slot: number): void {
     if (this.#decisions.has(slot)) return;
     this.#decisions.set(slot, new Map());
-    const [oldest] = this.#decisions.keys();
-    if (this.#decisions.size > slotsMax && oldest !== undefined) this.#decisions.delete(oldest);
   }
 
   /**

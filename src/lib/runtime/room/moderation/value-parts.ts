@@ -3,6 +3,7 @@
  * leaves the others. A replica forgets the parts with a snapshot and in a new epoch, so the tab remembers them.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 
 export interface WrittenPart {
   readonly text: string;
@@ -35,7 +36,10 @@ export function prefixesOf(parts: readonly WrittenPart[]): string[] {
 
 export class ValueParts {
   /** The last value with several parts of each key, in the order of their last mention. */
-  readonly #byKey = new Map<string, { value: string; parts: readonly WrittenPart[] }>();
+  readonly #byKey = new BoundedMap<string, { value: string; parts: readonly WrittenPart[] }>(
+    dividedValuesMax,
+    'write',
+  );
 
   /** The parts of a value in a copy of the store. Joined, they give the value, whatever the copy claims. */
   divide(key: string, value: string, claims: readonly PartClaim[]): FoundPart[] {
@@ -67,10 +71,7 @@ export class ValueParts {
   }
 
   #remember(key: string, parts: readonly WrittenPart[]): void {
-    this.#byKey.delete(key);
     this.#byKey.set(key, { value: wholeOf(parts), parts });
-    const [oldest] = this.#byKey.keys();
-    if (this.#byKey.size > dividedValuesMax && oldest !== undefined) this.#byKey.delete(oldest);
   }
 }
 

@@ -6,6 +6,7 @@ import * as v from 'valibot';
 import { replicaIdSchema } from '#protocols/shared/contract/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { deskLimits } from '#features/workshop/lessons/commands.ts';
+import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 import type { Notes } from '#runtime/platform/platform.ts';
 
 /**
@@ -72,7 +73,7 @@ const noteSchema = v.pipe(
 export class Writers {
   readonly #witnesses = new Map<MemberId, Witness>();
   /** By text: the member who wrote it for a guest of the hall. */
-  readonly #passedOn = new Map<string, MemberId>();
+  readonly #passedOn = new BoundedMap<string, MemberId>(claimsMax);
   #latest: readonly PassedOn[] = [];
   #number = 0;
 
@@ -93,7 +94,7 @@ export class Writers {
     const text = startOf(whole);
     if (text === '') return;
     if (!this.of(text, new Set()).includes(claim.witness)) {
-      this.#markPassedOn(text, claim.witness);
+      this.#passedOn.set(text, claim.witness);
       this.#latest = [...this.#latest, { text, kind, writer: claim.writer }].slice(
         -deskLimits.writtenMax,
       );
@@ -103,17 +104,11 @@ export class Writers {
 
   /** The facilitator `host` has told this tab one of its {@link latestPassedOn}. Replicas may have named `host` already. */
   hearPassedOn({ text, kind, writer }: PassedOn, host: MemberId): void {
-    this.#markPassedOn(text, host);
+    this.#passedOn.set(text, host);
     for (const witness of this.#witnesses.values()) {
       if (witness.texts.get(text)?.writers.delete(host)) witness.claims--;
     }
     this.note(text, kind, { writer, witness: host });
-  }
-
-  #markPassedOn(text: string, host: MemberId): void {
-    this.#passedOn.set(text, host);
-    const [oldest] = this.#passedOn.keys();
-    if (this.#passedOn.size > claimsMax && oldest !== undefined) this.#passedOn.delete(oldest);
   }
 
   /** The texts that `host` wrote for one of `guests`, and that only `removed` people wrote. The oldest first. */

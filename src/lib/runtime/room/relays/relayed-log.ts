@@ -1,5 +1,6 @@
 /** What a tab remembers of relayed messages: which it has read, and the newest of each author and type. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
 import type { MessageType } from '../guard/table.ts';
 import type { RelayedMessage } from './relayed-message.ts';
 
@@ -27,10 +28,8 @@ export class RelayedLog {
   read(message: RelayedMessage): void {
     const author = this.#authorOf(message.author);
     author.numbers.add(message.number);
-    const [first] = author.numbers;
-    if (author.numbers.size > numbersMax && first !== undefined) {
-      author.numbers.delete(first);
-      author.floor = Math.max(author.floor, first);
+    for (const [number] of evictOldest(author.numbers, numbersMax)) {
+      author.floor = Math.max(author.floor, number);
     }
   }
 
@@ -52,15 +51,13 @@ export class RelayedLog {
   #authorOf(id: MemberId): Author {
     const known = this.#authors.get(id);
     if (known) return known;
-    const [oldest] = this.#authors.keys();
-    if (this.#authors.size >= authorsMax && oldest !== undefined) this.#forget(oldest);
     const author = { numbers: new Set<number>(), floor: -1 };
     this.#authors.set(id, author);
+    for (const [evicted] of evictOldest(this.#authors, authorsMax)) this.#forgetMessagesOf(evicted);
     return author;
   }
 
-  #forget(id: MemberId): void {
-    this.#authors.delete(id);
+  #forgetMessagesOf(id: MemberId): void {
     for (const [key, { author }] of this.#last) if (author === id) this.#last.delete(key);
   }
 }

@@ -3,6 +3,7 @@ import type { ClientId, MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Result } from '#protocols/shared/contract/client.ts';
 import { definitionOf, textsIn, type StoreCommand } from '#protocols/shared/contract/commands.ts';
 import type { Service } from '#protocols/shared/contract/service.ts';
+import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
 import type { FromReplica, ValuePart } from '../worker-messages.ts';
 
@@ -30,7 +31,7 @@ export class StorePublisher {
   /** Clients of earlier epochs. */
   readonly #before: ReadonlySet<ClientId>;
   /** In the order of the writes. Keys from a snapshot come first. */
-  readonly #written = new Map<string, KeyHistory>();
+  readonly #written = new BoundedMap<string, KeyHistory>(storeShownMax, 'write');
   #isNew = true;
   #takenAt = -Infinity;
 
@@ -95,10 +96,7 @@ export class StorePublisher {
     const isWhole = value !== null && brought.includes(value);
     const before = isWhole ? [] : (this.#written.get(key)?.texts ?? []);
     const added = (isWhole ? [value] : brought).map((text) => ({ text, writer }));
-    this.#written.delete(key);
     this.#written.set(key, { writer, texts: [...before, ...added].slice(-textsMax) });
-    const [oldest] = this.#written.keys();
-    if (this.#written.size > storeShownMax && oldest !== undefined) this.#written.delete(oldest);
   }
 }
 

@@ -6,6 +6,7 @@
 import * as v from 'valibot';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
+import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { SeatConnection } from './seat-connection.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
@@ -28,7 +29,7 @@ export class StatementStore {
   /** Number of the next record. */
   #next = 0;
   /** Statements since the last record, by signature. */
-  #heard = new Map<string, Signed>();
+  readonly #heard = new BoundedMap<string, Signed>(statementsPerRecordMax);
   /** Signatures in the last record, to skip repetitions: most come within a second. */
   #written: ReadonlySet<string> = new Set();
 
@@ -76,11 +77,6 @@ export class StatementStore {
     const { signature } = statement;
     if (this.#heard.has(signature) || this.#written.has(signature)) return;
     this.#heard.set(signature, statement);
-    if (this.#heard.size <= statementsPerRecordMax) return;
-    for (const oldest of this.#heard.keys()) {
-      this.#heard.delete(oldest);
-      break;
-    }
   };
 
   /** Writes the new statements. Resolves when this is done or has failed. */
@@ -89,7 +85,7 @@ export class StatementStore {
     if (!connection || this.#heard.size === 0) return;
     const heard = [...this.#heard.values()];
     this.#written = new Set(this.#heard.keys());
-    this.#heard = new Map();
+    this.#heard.clear();
     const number = this.#next++;
     const record = { number, body: bodyOf(heard) };
     try {

@@ -1,4 +1,5 @@
 /** Finds what a translator must leave as it is in a sentence: names, keys, values, commands and identifiers. */
+import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
 
 export interface Piece {
   readonly text: string;
@@ -17,7 +18,7 @@ function keep(kept: Set<string>, text: string): void {
   if (!/\p{L}/u.test(text)) return;
   kept.delete(text);
   kept.add(text);
-  if (kept.size > keptMax) kept.delete(kept.values().next().value as string);
+  evictOldest(kept, keptMax);
 }
 
 /** From now on, the name of this person or bot stays as it is in every sentence. */

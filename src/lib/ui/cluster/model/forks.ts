@@ -4,6 +4,7 @@
  * if the cluster has more faults than it tolerates anyway. Screens always name who reports what.
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import type { ExecutedDigest } from '#runtime/host/executed-digests.ts';
 import { isBacked, type Witness } from '#runtime/room/witnesses.ts';
@@ -57,9 +58,7 @@ export class Forks {
       this.#disputed.set(key, { of, index });
       this.#changed.add(key);
     }
-    for (const oldest of said.keys()) {
-      if (said.size <= placesMax) break;
-      said.delete(oldest);
+    for (const [oldest] of evictOldest(said, placesMax)) {
       if (this.#sidesAt(oldest).length < 2) this.#disputed.delete(oldest);
     }
   }

@@ -2,6 +2,7 @@
 import type { EventCircumstances, EventSentence } from '#protocols/shared/contract/events.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { seconds } from '#protocols/shared/contract/words.ts';
+import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 import type { TracedStep } from './causal-order.ts';
 
 /** At most this many decisions per period (in ms): nobody can read more. */
@@ -25,7 +26,7 @@ interface Decision {
 
 export class EventSelection {
   /** Topics and decisions that came up, and whether they are told. */
-  readonly #known = new Map<string, boolean>();
+  readonly #known = new BoundedMap<string, boolean>(knownMax);
   /** The last told decisions: who began them, and when. */
   #recent: readonly Decision[] = [];
 
@@ -34,7 +35,7 @@ export class EventSelection {
     if (decision !== null && !this.#isChosen(decision, { from, at })) return false;
     if (topic === null) return true;
     const isFirst = !this.#known.has(topic);
-    this.#remember(topic, true);
+    this.#known.set(topic, true);
     return isFirst;
   }
 
@@ -49,13 +50,7 @@ export class EventSelection {
       first?.from !== decision.from && this.#recent.length - rest.length >= decisionsMax;
     const isChosen = (isOfOne ? rest : this.#recent).length < decisionsMax;
     if (isChosen) this.#recent = [...this.#recent, decision];
-    this.#remember(key, isChosen);
+    this.#known.set(key, isChosen);
     return isChosen;
-  }
-
-  #remember(key: string, isTold: boolean): void {
-    this.#known.set(key, isTold);
-    const [oldest] = this.#known.keys();
-    if (this.#known.size > knownMax && oldest !== undefined) this.#known.delete(oldest);
   }
 }

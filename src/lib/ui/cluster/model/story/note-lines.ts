@@ -6,6 +6,7 @@ import type { EventSentence } from '#protocols/shared/contract/events.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 import type { AnyOutline } from '#protocols/registry.ts';
+import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 import { isBacked, type Witness } from '#runtime/room/witnesses.ts';
 import { isLeaderOf } from '../backed.ts';
 import { withTypedCommands } from '../batch-text.ts';
@@ -30,7 +31,7 @@ export class NoteLines {
   readonly #speakers: Speakers;
   readonly #selection = new EventSelection();
   /** By topic, or else by sentence. */
-  readonly #claims = new Map<string, Claim>();
+  readonly #claims = new BoundedMap<string, Claim>(claimsMax);
   readonly #summaries = new Map<ReplicaId, ReplicaSummary>();
 
   constructor(book: EventBook, speakers: Speakers) {
@@ -79,8 +80,6 @@ export class NoteLines {
     const line = this.#book.add(words, told.tone, [from], at);
     if (!isClaim) return;
     this.#claims.set(key, { line, from, told, texts: new Map([[from, told.text]]) });
-    const [oldest] = this.#claims.keys();
-    if (this.#claims.size > claimsMax && oldest !== undefined) this.#claims.delete(oldest);
   }
 
   /** The sentence that enough seats support, if there is one. */

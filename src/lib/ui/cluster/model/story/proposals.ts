@@ -4,6 +4,7 @@
  */
 import * as v from 'valibot';
 import { replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 import { inSentence } from '../foreign/tags.ts';
 import { batchText, putValueOf } from '../batch-text.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
@@ -51,7 +52,7 @@ export class Proposals {
   readonly #rules: Accountability | null;
   readonly #witness: Speakers['witness'];
   /** Oldest first. */
-  readonly #recent = new Map<string, Report>();
+  readonly #recent = new BoundedMap<string, Report>(recentMax);
   #named: Reports = {};
   #keep: (text: string) => void = () => undefined;
 
@@ -78,7 +79,6 @@ export class Proposals {
       const text = said !== '' && isBacked([this.#witness(from)]) ? said : known.text;
       const receivers = isNew ? [...known.receivers, from] : known.receivers;
       recent.set(key, isNew || text !== known.text ? { text, receivers } : known);
-      if (recent.size > recentMax) recent.delete(recent.keys().next().value as string);
     }
   }
 

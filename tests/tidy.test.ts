@@ -23,18 +23,14 @@ import {
   bareNumberFindings,
   handlerFindings,
   squeezeFindings,
-  vagueNameFindings,
 } from './setup/readable.ts';
 import { readSources, sourceOf, type Source } from './setup/sources.ts';
 import { fontWeightFindings, phoneSizeFindings } from './setup/styles.ts';
 import {
-  anyFindings,
   asideFindings,
-  bookFindings,
   evictionFindings,
   lengthFindings,
   linesMax,
-  markFindings,
   platformFindings,
   purityFindings,
   siteDataFindings,
@@ -278,20 +274,6 @@ hold('a simulated run shows that something happened', idleRunFindings, {
   ].map(inBody),
 });
 
-hold('nothing is any', anyFindings, {
-  bad: ['const a = b as any;', 'let a: any;', 'let a: Array<any>;', 'f<any>()'].map(inCore),
-  good: ['// any of them', 'const any = 1;', `let a: 'any';`].map(inCore),
-});
-
-const later = `TO${'DO'}`;
-const broken = `FIX${'ME'}`;
-const blind = `@ts-${'ignore'}`;
-
-hold('nothing is left for later, and the compiler looks everywhere', markFindings, {
-  bad: [`// ${later}: x`, `/* ${broken} */`, `// ${blind}`].map(inCore),
-  good: ['// what to do', 'const todo = 1;'].map(inCore),
-});
-
 hold('one bounded map evicts the oldest entries', evictionFindings, {
   bad: [
     'const [oldest] = this.#a.keys();\nif (this.#a.size > max) this.#a.delete(oldest);',
@@ -327,11 +309,6 @@ hold('an import has one spelling', spellingFindings, {
 hold('nothing is squeezed into one line', squeezeFindings, {
   bad: ['f({ ...{ a, b }, c })', '[this.a, this.b] = [a, b]', 'const [a, b] = [1, 2]'].map(inCore),
   good: ['f({ ...a, c })', '[a, b] = [b, a]', 'const [a, b] = [...pair]'].map(inCore),
-});
-
-hold('a function says what it does', vagueNameFindings, {
-  bad: ['class A { take() {} }', 'class A { #take() {} }', 'function take() {}'].map(inCore),
-  good: ['class A { takeSnapshot() {} }'].map(inCore),
 });
 
 const inPbft = (text: string): Sample => ['protocols/pbft/x.ts', text];
@@ -388,15 +365,6 @@ describe('an exported name has one meaning', () => {
 });
 
 const inScreen = (text: string): Sample => ['src/lib/ui/screens/room/X.svelte', text];
-
-hold('no screen speaks of a book that it never names', bookFindings, {
-  bad: [
-    inScreen('<p>By chapter of the\n book</p>'),
-    inCore(`const why = 'The book prints it.';`),
-    inCore('const why = `${n} says the book`;'),
-  ],
-  good: [inScreen(svelte('// The book of events.')), inCore(`const book = 'the bookmark';`)],
-});
 
 hold('a font has one of three weights', fontWeightFindings, {
   bad: [

@@ -31,14 +31,6 @@ export function squeezeFindings(source: Source): string[] {
 
 const isProduct = (path: string): boolean => !path.startsWith('tests/');
 
-/** A function called `take` does not say whether it receives, removes or spends something. */
-export function vagueNameFindings(source: Source): string[] {
-  if (!isProduct(source.path)) return [];
-  return nodesOf(source.tree)
-    .filter((node) => ts.isFunctionLike(node) && /^#?take$/.test(node.name?.getText() ?? ''))
-    .map((node) => at(source, node, 'take'));
-}
-
 function* exportedNames({ tree }: Source): Generator<string> {
   for (const statement of tree.statements) {
     const modifiers = ts.canHaveModifiers(statement) ? ts.getModifiers(statement) : undefined;

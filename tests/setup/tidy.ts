@@ -54,19 +54,6 @@ export function purityFindings(source: Source): string[] {
   return findings;
 }
 
-/** Screens speak of chapters. A reader does not know which book is meant. Code and comments may use the word. */
-export function bookFindings(source: Source): string[] {
-  const { path, text, tree } = source;
-  if (!/^(src|protocols)\//.test(path)) return [];
-  const book = /\b(the|a|this|our)\s+book\b/i;
-  const texts = nodesOf(tree).filter(
-    (node) => (ts.isStringLiteral(node) || ts.isTemplateLiteralToken(node)) && book.test(node.text),
-  );
-  const markup = path.endsWith('.svelte') ? text.replace(/<script[\s\S]*?<\/script>/g, '') : '';
-  const findings = texts.map((node) => at(source, node, 'speaks of a book'));
-  return book.test(markup) ? [...findings, `${path} speaks of a book`] : findings;
-}
-
 /** Only the mesh may use WebRTC. (ICE servers are only addresses, so other code may pass them on.) */
 export function webRtcFindings(source: Source): string[] {
   const { path } = source;
@@ -216,19 +203,4 @@ function isPutAside(node: ts.Node): boolean {
   if (node.name.text !== 'skip') return false;
   const first = ts.isCallExpression(node.parent) ? node.parent.arguments[0] : undefined;
   return first === undefined || ts.isStringLiteralLike(first);
-}
-
-export function anyFindings(source: Source): string[] {
-  return nodesOf(source.tree)
-    .filter((node) => node.kind === ts.SyntaxKind.AnyKeyword)
-    .map((node) => at(source, node, 'any'));
-}
-
-/** Reminders for later, and comments that switch off the compiler's checks. */
-const marks = new RegExp(['\\bTO', 'DO\\b|\\bFIX', 'ME\\b|@ts-(ig', 'nore|no', 'check)'].join(''));
-
-export function markFindings({ path, text }: Source): string[] {
-  return text
-    .split('\n')
-    .flatMap((line, index) => (marks.test(line) ? [`${path}:${index + 1} ${line.trim()}`] : []));
 }

@@ -62,7 +62,7 @@ export async function lint(options) {
   const quick = { Oxlint: [packageProgram('oxlint/bin/oxlint')] };
   const slow = {
     Oxfmt: [packageProgram('oxfmt/bin/oxfmt'), '--check'],
-    ESLint: [packageProgram('eslint/bin/eslint.js'), 'src', ...cached],
+    ESLint: [packageProgram('eslint/bin/eslint.js'), 'src', 'tests', ...cached],
   };
   /** @type {Result} */
   const result = { passed: 0, failures: [] };

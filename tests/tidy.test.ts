@@ -339,7 +339,7 @@ hold('a handler says what it does, and cites its source', handlerFindings, {
 });
 
 hold('no comment consists only of numbers of rules', bareNumberFindings, {
-  bad: ['/** BO6, BO9. */', '// HB-12', 'f(); // K2', '/**\n * TM3 to TM6.\n */'].map(inPbft),
+  bad: ['/** BO6, BO9. */', '// HBR12', 'f(); // K2', '/**\n * TM3 to TM6.\n */'].map(inPbft),
   good: [
     '/** BO6: leaves the instance. */',
     '// The vote is durable\n// (K2).',

@@ -1,4 +1,4 @@
-/** The reliable broadcast of one batch (HB-2, HB-3): all honest replicas deliver the same one, or none delivers any. */
+/** The reliable broadcast of one batch (HBR2, HBR3): all honest replicas deliver the same one, or none delivers any. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { mayAnswer, sendAnswer } from '#protocols/shared/kit/answers.ts';
 import { notYetSigned, toBeSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
@@ -24,7 +24,7 @@ import {
   type Proposal,
 } from './state.ts';
 
-/** Sends this replica's own batch to all (Figure 2; HB-2). Its ECHO is on the disk first, so it proposes only once. */
+/** Sends this replica's own batch to all (Figure 2; HBR2). Its ECHO is on the disk first, so it proposes only once. */
 export function broadcast(badger: Badger, proposal: Proposal, payload: Payload): void {
   const held = { digest: digestOfPayload(payload), payload, signature: notYetSigned };
   persistEchoed(badger, proposal, held);
@@ -32,7 +32,7 @@ export function broadcast(badger: Badger, proposal: Proposal, payload: Payload):
   sendEcho(badger, proposal, badger.state.setting.voters);
 }
 
-/** Counts the first ECHO and the first READY of each signer, whoever has brought them (Figure 2; HB-2, K9). */
+/** Counts the first ECHO and the first READY of each signer, whoever has brought them (Figure 2; HBR2, K9). */
 export function onBroadcast(badger: Badger, proposal: Proposal, message: BroadcastMessage): void {
   if (message.type === 'VAL') return onVal(badger, proposal, message);
   const { signer, body } = message.statement;
@@ -42,8 +42,8 @@ export function onBroadcast(badger: Badger, proposal: Proposal, message: Broadca
 }
 
 /**
- * Echoes the first batch of a proposer (Figure 2; HB-2). A second batch gets no ECHO, but it is delivered if 2f + 1
- * READY name it: that is how a fetched batch arrives (HB-3).
+ * Echoes the first batch of a proposer (Figure 2; HBR2). A second batch gets no ECHO, but it is delivered if 2f + 1
+ * READY name it: that is how a fetched batch arrives (HBR3).
  */
 function onVal(
   badger: Badger,
@@ -75,13 +75,13 @@ function onVal(
   deliver(badger, proposal, held);
 }
 
-/** An ECHO promises the batch to all who ask for it (HB-3), also after a restart. */
+/** An ECHO promises the batch to all who ask for it (HBR3), also after a restart. */
 function persistEchoed({ effects }: Badger, proposal: Proposal, held: Held): void {
   proposal.echoed = held;
   effects.push({ type: 'persist', writes: [echoedWrite(proposal, held)] });
 }
 
-/** Sends READY, delivers, or fetches the batch, as far as the votes allow (Figure 2; HB-2, HB-3). */
+/** Sends READY, delivers, or fetches the batch, as far as the votes allow (Figure 2; HBR2, HBR3). */
 export function advanceBroadcast(badger: Badger, proposal: Proposal): void {
   const { state, rules, effects } = badger;
   const { voters } = state.setting;
@@ -97,7 +97,7 @@ export function advanceBroadcast(badger: Badger, proposal: Proposal): void {
 }
 
 /**
- * HB-3: f + 1 honest replicas have echoed the batch that is `wanted`, so one of them will send it. A replica also asks
+ * HBR3: f + 1 honest replicas have echoed the batch that is `wanted`, so one of them will send it. A replica also asks
  * for any batch that differs from its own copy: two VALs convict their proposer.
  */
 function askForBatches(badger: Badger, proposal: Proposal, wanted: string | null): void {
@@ -115,7 +115,7 @@ function askForBatches(badger: Badger, proposal: Proposal, wanted: string | null
 
 /**
  * Sends the batch that this replica has echoed to a replica that lacks it. Our addition: in the paper, the ECHOs carry
- * the batch in an erasure code (HB-3).
+ * the batch in an erasure code (HBR3).
  */
 export function onFetchBatch(badger: Badger, from: ReplicaId, asked: FetchBatch): void {
   const proposal = proposalAt(badger.state, asked);

@@ -1,5 +1,5 @@
 /**
- * HB-14: a replica that is behind cannot run the missed slots faster than the others run new ones. So the others tell it
+ * HBR14: a replica that is behind cannot run the missed slots faster than the others run new ones. So the others tell it
  * what they have executed, many slots at a time. A slot has no certificate, so it needs the same word from f + 1.
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -15,12 +15,12 @@ const periodsFollowed = 2;
 
 /**
  * Answers the STATUS of a replica that is behind. It has dropped the messages of the slots that run now. So it also gets
- * each new slot for a while, until it is near enough to keep their messages (HB-10).
+ * each new slot for a while, until it is near enough to keep their messages (HBR10).
  */
 export function sendExecuted(badger: Badger, to: ReplicaId, status: Status): void {
   const { past, executed, followers } = badger.state;
   if (status.executed >= executed) return;
-  // A replica that needs a state asks one other replica for it (HB-11).
+  // A replica that needs a state asks one other replica for it (HBR11).
   if (past.every(({ start }) => status.executed < start.n)) return;
   onFetchDecided(badger, to, status);
   if (executed <= status.stable + limits.slotsPerAnswerMax) followers.set(to, periodsFollowed);
@@ -34,7 +34,7 @@ export function sendToFollowers(badger: Badger): void {
   }
 }
 
-/** Renews the quota of answers, and stops sending slots to replicas that no longer ask. Our addition (K11, HB-14). */
+/** Renews the quota of answers, and stops sending slots to replicas that no longer ask. Our addition (K11, HBR14). */
 export function onPeriodEnd(state: BadgerState): void {
   state.answered.clear();
   for (const [id, periods] of state.followers) {
@@ -56,7 +56,7 @@ export function inParts(n: number, batch: Batch): Executed[] {
 }
 
 /**
- * Learns a part of a missed slot once f + 1 replicas have sent the same one. Our addition (HB-14). Until then it keeps
+ * Learns a part of a missed slot once f + 1 replicas have sent the same one. Our addition (HBR14). Until then it keeps
  * only one digest for each sender (K11).
  */
 export function onExecuted(badger: Badger, from: ReplicaId, message: Executed): void {

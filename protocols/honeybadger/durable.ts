@@ -1,7 +1,7 @@
 /**
  * What a replica keeps on its disk, beside the records of the slot layer and of its agreements: by slot and proposer,
- * the batch that it has `echoed` and the digest that it has `readied`. So it says the same after a restart (HB-13). And
- * by slot, the requests that it has `executed`, so that it can still tell them to others (HB-14). What it has heard is
+ * the batch that it has `echoed` and the digest that it has `readied`. So it says the same after a restart (HBR13). And
+ * by slot, the requests that it has `executed`, so that it can still tell them to others (HBR14). What it has heard is
  * lost; the others repeat that.
  */
 import * as v from 'valibot';

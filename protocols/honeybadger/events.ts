@@ -20,7 +20,7 @@ const events = {
     'plain',
     { n: number, text: optional(textField, null) },
     '{who} proposes “{text}” for slot {n}',
-    { decision: ['n'], rule: 'HB-1' },
+    { decision: ['n'], rule: 'HBR1' },
   ),
   batchRefused: event(
     'warning',
@@ -34,19 +34,19 @@ const events = {
       }),
     },
     '{who} does not echo the batch of {from} for slot {n}: {reason}',
-    { rule: 'HB-2', once: ['from', 'n', 'reason'] },
+    { rule: 'HBR2', once: ['from', 'n', 'reason'] },
   ),
   batchFetched: event(
     'election',
     { n: number, of: replica },
     '{who} lacked the batch of {of} for slot {n}, and got it from a replica that echoed it',
-    { rule: 'HB-3', decision: ['n'] },
+    { rule: 'HBR3', decision: ['n'] },
   ),
   subsetAgreed: event(
     'plain',
     { n: number, batches: number, without: replicas('') },
     'The replicas agree on {batches} batches for slot {n}[, without waiting for {without}]',
-    { rule: 'HB-6', once: ['n'], decision: ['n'] },
+    { rule: 'HBR6', once: ['n'], decision: ['n'] },
   ),
   sharesRefused: event(
     'warning',
@@ -56,19 +56,19 @@ const events = {
       secret: oneOfField({ coin: 'a coin', batch: 'the key of a batch' }),
     },
     '{who} finds a false share of {secret} in slot {n}, from {of}',
-    { rule: { coin: 'CC7', batch: 'HB-7' } },
+    { rule: { coin: 'CC7', batch: 'HBR7' } },
   ),
   garbageIgnored: event(
     'warning',
     { n: number, of: replica },
     'The batch of {of} for slot {n} holds no valid commands: all replicas count it as empty',
-    { rule: 'HB-7', once: ['n', 'of'] },
+    { rule: 'HBR7', once: ['n', 'of'] },
   ),
   repeatAsked: event(
     'election',
     { n: number },
     '{who} has made no progress in slot {n}[ for {waited}], and asks the others to repeat their messages',
-    { rule: 'HB-12', once: ['n'] },
+    { rule: 'HBR12', once: ['n'] },
   ),
   recovered: event(
     'plain',
@@ -77,9 +77,9 @@ const events = {
       slots: countField('its votes in one slot', 'its votes in # slots', 'no votes'),
     },
     '{who} is back, with {stable} and {slots} on its disk',
-    { rule: 'HB-13' },
+    { rule: 'HBR13' },
   ),
-  ...slotEvents({ title: 'HoneyBadger', slot: 'slot', checkpoints: 'HB-11', transfer: 'HB-11' }),
+  ...slotEvents({ title: 'HoneyBadger', slot: 'slot', checkpoints: 'HBR11', transfer: 'HBR11' }),
 };
 
 export const badgerEvents = eventTable(events, reasons);

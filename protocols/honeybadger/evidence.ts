@@ -40,7 +40,7 @@ function twoDigests(parts: readonly Signed<BadgerStatement>[]) {
   return { ...a, both: `${shortDigest(a.digest)} and ${shortDigest(b.digest)}` };
 }
 
-/** HB-13: a replica's own batch is durable before it leaves. */
+/** HBR13: a replica's own batch is durable before it leaves. */
 const twoBatches: EvidenceKind<BadgerStatement> = {
   id: 'E1',
   title: 'two batches for one slot',
@@ -50,7 +50,7 @@ const twoBatches: EvidenceKind<BadgerStatement> = {
   },
 };
 
-/** HB-2, HB-13: one ECHO and one READY. They may differ from each other. */
+/** HBR2, HBR13: one ECHO and one READY. They may differ from each other. */
 const doubleVote: EvidenceKind<BadgerStatement> = {
   ...agreement.doubleVote,
   convicts(parts, verification) {

@@ -9,7 +9,7 @@ export const honeyBadgerGuide: Guide = {
     year: 2016,
     url: 'https://eprint.iacr.org/2016/199',
   },
-  rules: { folder: 'honeybadger', ids: /^HB-\d+$/, first: ['HB-2', 'HB-4', 'HB-5', 'HB-7'] },
+  rules: { folder: 'honeybadger', ids: /^HBR\d+$/, first: ['HBR2', 'HBR4', 'HBR5', 'HBR7'] },
   uses: [
     {
       system: 'hbbft',

@@ -47,7 +47,7 @@ export const positionOf = (instance: number): Position => ({
   proposer: instance % instancesPerSlot,
 });
 
-/** HB-2. VAL: the proposer sends this batch. ECHO: the signer has it. READY: no other one can be delivered. */
+/** HBR2. VAL: the proposer sends this batch. ECHO: the signer has it. READY: no other one can be delivered. */
 export interface BroadcastStatement extends Position {
   readonly kind: 'VAL' | 'ECHO' | 'READY';
   readonly digest: string;
@@ -68,10 +68,10 @@ export type BroadcastMessage =
     }
   | { readonly type: 'ECHO' | 'READY'; readonly statement: Signed<BroadcastStatement> };
 
-/** HB-3. The answer is the VAL with this digest, as its proposer signed it. */
+/** HBR3. The answer is the VAL with this digest, as its proposer signed it. */
 export type FetchBatch = Position & { readonly type: 'FETCH-BATCH'; readonly digest: string };
 
-/** HB-14: a part of what the sender has executed in slot `n`. It counts for the sender, so it is not signed. */
+/** HBR14: a part of what the sender has executed in slot `n`. It counts for the sender, so it is not signed. */
 export interface Executed {
   readonly type: 'EXECUTED';
   readonly n: number;
@@ -81,7 +81,7 @@ export interface Executed {
   readonly requests: Batch;
 }
 
-/** HB-12: says what the sender waits for, so that the others repeat it. It is not signed, and counts for nothing. */
+/** HBR12: says what the sender waits for, so that the others repeat it. It is not signed, and counts for nothing. */
 export interface Status {
   readonly type: 'STATUS';
   readonly stable: number;
@@ -90,7 +90,7 @@ export interface Status {
   readonly undelivered: readonly number[];
   /** The agreements up to that slot in which it has not halted. */
   readonly running: readonly number[];
-  /** Whether requests wait at the sender. It may have proposed an empty batch before they came (HB-10). */
+  /** Whether requests wait at the sender. It may have proposed an empty batch before they came (HBR10). */
   readonly hasRequests: boolean;
   /** Whether the receiver should answer with its own STATUS. */
   readonly asksBack: boolean;
@@ -99,7 +99,7 @@ export interface Status {
 export type BadgerMessage =
   | BroadcastMessage
   | AgreementMessage
-  /** HB-7: a share for each encrypted batch of the common subset. */
+  /** HBR7: a share for each encrypted batch of the common subset. */
   | { readonly type: 'SHARES'; readonly shares: readonly Signed<CiphertextLabel>[] }
   | FetchBatch
   | Executed

@@ -1,4 +1,4 @@
-/** One slot from its start to its execution: the batch, the common subset, and the decryption (HB-1, HB-4 to HB-10). */
+/** One slot from its start to its execution: the batch, the common subset, and the decryption (HBR1, HBR4 to HBR10). */
 import type { SignedRequest } from '#protocols/shared/contract/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { giveInput } from '#protocols/shared/kit/agreement/agreement.ts';
@@ -45,7 +45,7 @@ export const positionIn = ({ instance, proposer }: CiphertextLabel): Position =>
 });
 
 /**
- * Begins the next slot if there is work, and chooses its own batch (Figure 1, step 1; HB-1, HB-10). Called after every
+ * Begins the next slot if there is work, and chooses its own batch (Figure 1, step 1; HBR1, HBR10). Called after every
  * step.
  */
 export function beginSlot(badger: Badger): void {
@@ -53,7 +53,7 @@ export function beginSlot(badger: Badger): void {
   const n = state.executed + 1;
   if (!rules.hasWork(state)) return;
   if (!rules.isInWindow(n, state)) return;
-  // An honest replica that speaks in slot n + 2 has executed slot n (HB-10), so a batch would come too late.
+  // An honest replica that speaks in slot n + 2 has executed slot n (HBR10), so a batch would come too late.
   if (hasMissed(state, n + 2)) return;
   const slot = slotAt(state, n);
   if (slot.own !== null) return;
@@ -65,7 +65,7 @@ export function beginSlot(badger: Badger): void {
   effects.push({ type: 'ask', job: { type: 'flip', below: 2 ** 32 } });
 }
 
-/** Draws its own batch with the random number that the host has returned (Figure 1, step 1; HB-1). */
+/** Draws its own batch with the random number that the host has returned (Figure 1, step 1; HBR1). */
 export function onDrawn(badger: Badger, seed: number): void {
   const { state, rules } = badger;
   const slot = state.slots.get(state.executed + 1);
@@ -73,7 +73,7 @@ export function onDrawn(badger: Badger, seed: number): void {
   encryptBatch(badger, slot, rules.drawBatch([...state.requests.inTurn()], seed, state.setting));
 }
 
-/** Has the host encrypt its own batch (Figure 1, step 1; HB-1). An empty batch hides nothing, and leaves at once. */
+/** Has the host encrypt its own batch (Figure 1, step 1; HBR1). An empty batch hides nothing, and leaves at once. */
 function encryptBatch(badger: Badger, slot: Slot, batch: Batch): void {
   const { state, effects } = badger;
   const own = { n: slot.n, proposer: placeOf(state) };
@@ -94,14 +94,14 @@ export function propose(badger: Badger, own: Position, payload: Payload): void {
   }
 }
 
-/** Takes every step that the broadcasts and agreements of `slot` allow (Figure 1, steps 2 and 3; HB-4 to HB-7). */
+/** Takes every step that the broadcasts and agreements of `slot` allow (Figure 1, steps 2 and 3; HBR4 to HBR7). */
 export function advanceSlot(badger: Badger, slot: Slot): void {
   if (!slot.subset) agreeOnSubset(badger, slot);
   releaseShares(badger, slot);
   for (const proposal of slot.subset ?? []) decryptBatch(badger, proposal);
 }
 
-/** Votes 1 for each delivered batch, and 0 for the rest once n − f are taken (Figure 4; HB-4 to HB-6). */
+/** Votes 1 for each delivered batch, and 0 for the rest once n − f are taken (Figure 4; HBR4 to HBR6). */
 function agreeOnSubset(badger: Badger, slot: Slot): void {
   const { rules, party } = badger;
   for (const { agreement } of slot.delivered) giveInput(party, agreement, 1);
@@ -112,7 +112,7 @@ function agreeOnSubset(badger: Badger, slot: Slot): void {
   if (slot.subset) noteSubset(badger, slot, slot.subset);
 }
 
-/** Sends its decryption shares to all, once the subset is fixed and delivered (Figure 1, step 3; HB-7). */
+/** Sends its decryption shares to all, once the subset is fixed and delivered (Figure 1, step 3; HBR7). */
 function releaseShares(badger: Badger, slot: Slot): void {
   const due = badger.rules.releasable(slot).filter(({ isReleased }) => !isReleased);
   for (const proposal of due) proposal.isReleased = true;
@@ -126,7 +126,7 @@ function noteSubset(badger: Badger, { n, proposals }: Slot, subset: readonly Pro
 }
 
 /**
- * Sends the released shares of these batches (HB-7). A share is the same each time, so it needs no record on the disk.
+ * Sends the released shares of these batches (HBR7). A share is the same each time, so it needs no record on the disk.
  */
 export function sendShares(
   badger: Badger,
@@ -144,13 +144,13 @@ export function sendShares(
   if (shares.length > 0) send(badger, to, { type: 'SHARES', shares });
 }
 
-/** Keeps the first decryption share of each signer (Figure 1, step 3; HB-7). */
+/** Keeps the first decryption share of each signer (Figure 1, step 3; HBR7). */
 export function onShare(proposal: Proposal, share: Signed<CiphertextLabel>): void {
   if (!proposal.shares.has(share.signer)) proposal.shares.set(share.signer, share);
 }
 
 /**
- * Asks the host to decrypt a batch with f + 1 shares (Figure 1, step 3; HB-7). The host checks the shares, and the
+ * Asks the host to decrypt a batch with f + 1 shares (Figure 1, step 3; HBR7). The host checks the shares, and the
  * signatures of the clients inside.
  */
 function decryptBatch({ state, effects }: Badger, proposal: Proposal): void {
@@ -169,7 +169,7 @@ function decryptBatch({ state, effects }: Badger, proposal: Proposal): void {
 }
 
 /**
- * Keeps the requests of a decrypted batch (Figure 1, step 3; HB-7). An honest replica encrypts no empty batch. So an
+ * Keeps the requests of a decrypted batch (Figure 1, step 3; HBR7). An honest replica encrypts no empty batch. So an
  * empty one did not open, or had a request that nobody made.
  */
 export function onDecrypted(badger: Badger, proposal: Proposal, batch: Batch): void {
@@ -178,7 +178,7 @@ export function onDecrypted(badger: Badger, proposal: Proposal, batch: Batch): v
   note(badger, { note: 'garbageIgnored', n: proposal.n, of: proposerOf(badger.state, proposal) });
 }
 
-/** Discards the shares that the host found false, so that others are tried (Figure 1, step 3; HB-7). */
+/** Discards the shares that the host found false, so that others are tried (Figure 1, step 3; HBR7). */
 export function onFalseShares(badger: Badger, proposal: Proposal, of: readonly ReplicaId[]): void {
   for (const signer of of) proposal.shares.set(signer, null);
   proposal.opened = null;
@@ -197,7 +197,7 @@ export function executeReady(badger: Badger): void {
     executeSlot(badger, digestOf(batch), batch);
     // A request that its client has given up gets an outcome without executing. It must not begin slot after slot.
     state.requests.deleteAnswered(context.service);
-    // HB-13: its checkpoint promises that it can tell others this slot, also after a restart.
+    // HBR13: its checkpoint promises that it can tell others this slot, also after a restart.
     effects.push({ type: 'persist', writes: [executedWrite(n, batch)] });
     forgetExecuted(state);
     updatePauses(badger, slot);
@@ -207,7 +207,7 @@ export function executeReady(badger: Badger): void {
   }
 }
 
-/** HB-8: what slot `n` executes, once all its batches are open. */
+/** HBR8: what slot `n` executes, once all its batches are open. */
 function requestsOf(badger: Badger, n: number): Batch | null {
   const slot = badger.state.slots.get(n);
   if (!slot?.subset) return null;
@@ -216,7 +216,7 @@ function requestsOf(badger: Badger, n: number): Batch | null {
 }
 
 /**
- * Forwards the requests that were left out twice in a row, so that the others propose them. Our addition (HB-16): while
+ * Forwards the requests that were left out twice in a row, so that the others propose them. Our addition (HBR16): while
  * the others have work, the batch of a slower replica is always late.
  */
 function forwardLeftOut(badger: Badger, slot: Slot): void {
@@ -230,7 +230,7 @@ function forwardLeftOut(badger: Badger, slot: Slot): void {
   forwardTo(badger, othersThan(state), due);
 }
 
-/** HB-8: each request once, and none that an earlier slot had. The client table is the same on all replicas. */
+/** HBR8: each request once, and none that an earlier slot had. The client table is the same on all replicas. */
 function newAmong({ context }: Badger, requests: Batch): Batch {
   const first = new Map<string, SignedRequest>();
   for (const request of requests) {

@@ -1,5 +1,5 @@
 /**
- * HB-15, K11: one replica can make all others run a slot, and nobody can check beforehand that it has a command. So a
+ * HBR15, K11: one replica can make all others run a slot, and nobody can check beforehand that it has a command. So a
  * replica whose slots stay empty must pause before the others begin another one for it. A pause delays only these slots.
  */
 import { periodOf } from '#protocols/shared/kit/answers.ts';
@@ -38,7 +38,7 @@ function countEmptySlot(badger: Badger, id: ReplicaId): void {
   pauses.set(id, periods);
 }
 
-/** Shortens every pause by one period, and ends those that are over. Our addition (HB-15). */
+/** Shortens every pause by one period, and ends those that are over. Our addition (HBR15). */
 export function onPauseTimeout(badger: Badger): void {
   const { pauses } = badger.state;
   for (const [id, periods] of pauses) {

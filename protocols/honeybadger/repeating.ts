@@ -1,5 +1,5 @@
 /**
- * HB-12: the paper assumes that every message arrives in the end, and our links lose some. So a replica that makes no
+ * HBR12: the paper assumes that every message arrives in the end, and our links lose some. So a replica that makes no
  * progress asks the others to repeat what they have said. That is all that its timer does: no vote and no decision
  * depends on when it ends.
  */
@@ -51,7 +51,7 @@ function shortenTimer(state: BadgerState): void {
   state.progressAtTimer = null;
 }
 
-/** Asks the others to repeat their messages if nothing has moved since the timer was set. Our addition (HB-12). */
+/** Asks the others to repeat their messages if nothing has moved since the timer was set. Our addition (HBR12). */
 export function onRepeatTimeout(badger: Badger): void {
   const { state } = badger;
   if (state.progressAtTimer !== progressOf(state)) {
@@ -73,7 +73,7 @@ export function onRepeatTimeout(badger: Badger): void {
   catchUp(badger);
 }
 
-/** Called after every step. HB-14: a replica that is behind asks at once, and again halfway through a long answer. */
+/** Called after every step. HBR14: a replica that is behind asks at once, and again halfway through a long answer. */
 export function askIfBehind(badger: Badger): void {
   const { state } = badger;
   const { askedAt, executed } = state;
@@ -84,7 +84,7 @@ export function askIfBehind(badger: Badger): void {
   sendStatus(badger, othersThan(state), 'tell');
 }
 
-/** Sends how far this replica is and what it lacks (HB-12). With `ask`, the receivers answer with their own STATUS. */
+/** Sends how far this replica is and what it lacks (HBR12). With `ask`, the receivers answer with their own STATUS. */
 export function sendStatus(
   badger: Badger,
   to: readonly ReplicaId[],
@@ -103,7 +103,7 @@ export function sendStatus(
   });
 }
 
-/** Notes how far `from` is, and sends it what it lacks. Our addition (HB-12, HB-14). */
+/** Notes how far `from` is, and sends it what it lacks. Our addition (HBR12, HBR14). */
 export function onStatus(badger: Badger, from: ReplicaId, status: Status): void {
   const { state } = badger;
   raiseSlot(state.heard, from, status.executed);

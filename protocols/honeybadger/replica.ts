@@ -221,7 +221,7 @@ function onReceive(badger: Badger, from: ReplicaId, message: BadgerMessage): voi
   }
 }
 
-/** Notes that `signer` knows of a slot. Returns the proposal at `position` if this replica keeps that slot (HB-10). */
+/** Notes that `signer` knows of a slot. Returns the proposal at `position` if this replica keeps that slot (HBR10). */
 function admitStatement(
   badger: Badger,
   signer: ReplicaId,
@@ -278,7 +278,7 @@ function onAnswer(badger: Badger, answer: JobResult): void {
 
 /**
  * Recovers from the disk after a crash. Its own statements count again once they come back, and the others repeat
- * theirs. Our addition: the paper's replicas never restart (HB-12, HB-13).
+ * theirs. Our addition: the paper's replicas never restart (HBR12, HBR13).
  */
 function onStart(badger: Badger, durable: DurableState): void {
   const { state, party } = badger;

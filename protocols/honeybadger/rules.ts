@@ -26,14 +26,14 @@ export type Rules = typeof import('./rules.ts');
 /** A ciphertext takes two digits for each byte, and must fit one message. The largest request is smaller than this. */
 const batchBytesMax = limits.messageBytesMax / 4;
 
-/** HB-1: whether all waiting requests fit one batch, so that there is nothing to draw. */
+/** HBR1: whether all waiting requests fit one batch, so that there is nothing to draw. */
 export function fitsOneBatch(waiting: Batch, { requestsPerSlot, voters }: Setting): boolean {
   const countMax = Math.ceil(requestsPerSlot / voters.length);
   return waiting.length <= countMax && bytesOfBatch(waiting) <= batchBytesMax;
 }
 
 /**
- * HB-1: ⌈B/n⌉ of the first B requests, in the order of `waiting`. Replicas that know the same requests draw different
+ * HBR1: ⌈B/n⌉ of the first B requests, in the order of `waiting`. Replicas that know the same requests draw different
  * ones, so the network cannot tell whose batch has a request. K11: the members keep their turns, and the lots decide
  * which request of a member takes its turn.
  *
@@ -56,12 +56,12 @@ export function drawBatch(waiting: Batch, seed: number, setting: Setting): Batch
   return first.filter((request) => drawn.includes(request));
 }
 
-/** HB-10: whether the proposer claims to have a command for this slot. Votes and empty batches claim nothing. */
+/** HBR10: whether the proposer claims to have a command for this slot. Votes and empty batches claim nothing. */
 export function wantsSlot({ echoed, hasRequests }: Proposal): boolean {
   return hasRequests || (echoed !== null && echoed.payload.length > 0);
 }
 
-/** HB-10: a replica begins the next slot only for its own requests, or for a replica that wants it and has no pause. */
+/** HBR10: a replica begins the next slot only for its own requests, or for a replica that wants it and has no pause. */
 export function hasWork(state: BadgerState): boolean {
   if (state.requests.size > 0) return true;
   const proposals = state.slots.get(state.executed + 1)?.proposals ?? [];
@@ -72,12 +72,12 @@ export function hasWork(state: BadgerState): boolean {
 
 const pausePeriodsMax = 64;
 
-/** HB-15: the periods of a pause. The first empty slot is free, since an honest batch can be left out. */
+/** HBR15: the periods of a pause. The first empty slot is free, since an honest batch can be left out. */
 export function pauseAfter(emptySlots: number): number {
   return emptySlots < 2 ? 0 : Math.min(2 ** (emptySlots - 2), pausePeriodsMax);
 }
 
-/** HB-10, K11: the others may be one slot ahead. A replica that is further behind asks for what it missed (HB-14). */
+/** HBR10, K11: the others may be one slot ahead. A replica that is further behind asks for what it missed (HBR14). */
 export function keepsSlot(n: number, { slots, executed }: BadgerState): boolean {
   return n <= executed + 2 || slots.has(n);
 }
@@ -96,7 +96,7 @@ export function namedBy(needed: number, votes: ReadonlyMap<ReplicaId, string>): 
 }
 
 /**
- * Allows one ECHO for each broadcast (Figure 2; HB-2). Two quorums share an honest replica, so only one batch gets a
+ * Allows one ECHO for each broadcast (Figure 2; HBR2). Two quorums share an honest replica, so only one batch gets a
  * quorum.
  */
 export function mayEcho({ echoed }: Proposal): boolean {
@@ -104,7 +104,7 @@ export function mayEcho({ echoed }: Proposal): boolean {
 }
 
 /**
- * The digest to send READY for (Figure 2; HB-2). One of f + 1 READY is honest, so some replica has seen the quorum of
+ * The digest to send READY for (Figure 2; HBR2). One of f + 1 READY is honest, so some replica has seen the quorum of
  * ECHO. This second way lets all deliver, although a liar has echoed only to some.
  */
 export function readyFor({ echoes, readies }: Proposal, n: number): string | null {
@@ -112,7 +112,7 @@ export function readyFor({ echoes, readies }: Proposal, n: number): string | nul
 }
 
 /**
- * The digest to deliver (Figure 2; HB-2). Of 2f + 1 READY, f + 1 are honest, and make every honest replica send its
+ * The digest to deliver (Figure 2; HBR2). Of 2f + 1 READY, f + 1 are honest, and make every honest replica send its
  * own.
  */
 export function deliverable({ readies }: Proposal, n: number): string | null {
@@ -122,7 +122,7 @@ export function deliverable({ readies }: Proposal, n: number): string | null {
 // The common subset (Ben-Or, Kelmer and Rabin, 1994).
 
 /**
- * Whether to vote against all batches that are not delivered yet (Figure 4; HB-5). Delivered batches would not be
+ * Whether to vote against all batches that are not delivered yet (Figure 4; HBR5). Delivered batches would not be
  * enough: each replica may have delivered other ones, and then too few agreements output 1.
  */
 export function stopsWaiting({ proposals }: Slot): boolean {
@@ -131,7 +131,7 @@ export function stopsWaiting({ proposals }: Slot): boolean {
 }
 
 /**
- * The subset S, once all agreements have an output (Figure 4; HB-6). An honest replica voted for each batch in S, so
+ * The subset S, once all agreements have an output (Figure 4; HBR6). An honest replica voted for each batch in S, so
  * all will deliver it.
  */
 export function subsetOf({ proposals }: Slot): readonly Proposal[] | null {
@@ -140,7 +140,7 @@ export function subsetOf({ proposals }: Slot): readonly Proposal[] | null {
 }
 
 /**
- * The batches that this replica helps to decrypt (Figure 1, step 3; HB-7). S is fixed by then, so nobody can choose by
+ * The batches that this replica helps to decrypt (Figure 1, step 3; HBR7). S is fixed by then, so nobody can choose by
  * their content.
  */
 export function releasable({ subset }: Slot): readonly Proposal[] {
@@ -148,12 +148,12 @@ export function releasable({ subset }: Slot): readonly Proposal[] {
   return subset.every(({ delivered }) => delivered !== null) ? subset : [];
 }
 
-/** HB-8: the batches of S execute in the order of their proposers' places, which is the same for all replicas. */
+/** HBR8: the batches of S execute in the order of their proposers' places, which is the same for all replicas. */
 export function inOrder({ subset }: Slot): readonly Proposal[] {
   return subset ?? [];
 }
 
-/** HB-14: the digest of what was executed. One of f + 1 is honest, and all honest replicas execute the same. */
+/** HBR14: the digest of what was executed. One of f + 1 is honest, and all honest replicas execute the same. */
 export function confirmed({ digests }: ToldPart, n: number): string | null {
   return namedBy(faultsTolerated(n) + 1, digests);
 }

@@ -20,7 +20,7 @@ export const inClear: Switch = {
 };
 
 export interface Setting extends SlotSetting {
-  /** B of HB-1: a replica draws its batch from this many requests, taken from the members in turn. */
+  /** B of HBR1: a replica draws its batch from this many requests, taken from the members in turn. */
   readonly requestsPerSlot: number;
   readonly encrypts: boolean;
   /** Whether only every third round of an agreement has a real coin (CC11). */

@@ -34,14 +34,14 @@ export interface Held {
 export interface Proposal extends Position {
   /** Durable. What this replica has echoed. For its own place: what it has proposed. */
   echoed: Held | null;
-  /** Whether the proposer has said in a STATUS that requests wait for this slot (HB-10). */
+  /** Whether the proposer has said in a STATUS that requests wait for this slot (HBR10). */
   hasRequests: boolean;
   /** Durable. The digest of its READY. */
   readied: string | null;
   /** The first digest of each signer. Its own count once they are durable (K4). */
   readonly echoes: Map<ReplicaId, string>;
   readonly readies: Map<ReplicaId, string>;
-  /** The replicas that it has asked for their batch (HB-3), and why. */
+  /** The replicas that it has asked for their batch (HBR3), and why. */
   readonly asked: Map<ReplicaId, 'to compare' | 'to deliver'>;
   /** The output of the broadcast. It never changes. */
   delivered: Held | null;
@@ -64,16 +64,16 @@ export interface Slot {
   readonly delivered: Proposal[];
   /** Its own batch; `drawing` while the host draws a random number for it. */
   own: Batch | 'drawing' | null;
-  /** S of HB-6, by place, once all agreements have an output. */
+  /** S of HBR6, by place, once all agreements have an output. */
   subset: readonly Proposal[] | null;
   /** Durable. What was executed, in order. */
   executed: Batch | null;
 }
 
-/** The messages that tell what a slot has executed. They prove nothing, so a replica needs them from f + 1 (HB-14). */
+/** The messages that tell what a slot has executed. They prove nothing, so a replica needs them from f + 1 (HBR14). */
 export type Decision = readonly Executed[];
 
-/** What others have said about one part of a slot that this replica has not executed (HB-14). */
+/** What others have said about one part of a slot that this replica has not executed (HBR14). */
 export interface ToldPart {
   /** The first of each sender. */
   readonly digests: Map<ReplicaId, string>;
@@ -86,9 +86,9 @@ export interface BadgerState extends SlotState<Decision> {
   readonly slots: Map<number, Slot>;
   /** For each other replica the last slot that it knows of, by its own word. A liar only loses help. */
   readonly heard: Map<ReplicaId, number>;
-  /** For each other replica the last slot whose messages this replica has missed, by its word (HB-12). */
+  /** For each other replica the last slot whose messages this replica has missed, by its word (HBR12). */
   readonly missed: Map<ReplicaId, number>;
-  /** The progress when the timer of HB-12 was set; `null` if it does not run. */
+  /** The progress when the timer of HBR12 was set; `null` if it does not run. */
   progressAtTimer: string | null;
   /** How often in a row that timer ended without progress. */
   idleTimeouts: number;
@@ -99,14 +99,14 @@ export interface BadgerState extends SlotState<Decision> {
   readonly learned: Map<number, Batch>;
   /** `executed` when this replica last asked because it was behind; `null`: it may ask at once. */
   askedAt: number | null;
-  /** The replicas that are behind and get each new slot, and for how many more periods (HB-14). */
+  /** The replicas that are behind and get each new slot, and for how many more periods (HBR14). */
   readonly followers: Map<ReplicaId, number>;
 
-  /** For each other replica, the empty slots that it has wanted since its last command (HB-15). */
+  /** For each other replica, the empty slots that it has wanted since its last command (HBR15). */
   readonly emptySlots: Map<ReplicaId, number>;
   /** The replicas for which this one begins no slot, and for how many more periods. */
   readonly pauses: Map<ReplicaId, number>;
-  /** For the requests of its last batch that still wait: how often in a row they were left out (HB-16). */
+  /** For the requests of its last batch that still wait: how often in a row they were left out (HBR16). */
   leftOut: ReadonlyMap<string, number>;
 }
 

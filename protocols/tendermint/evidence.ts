@@ -94,7 +94,7 @@ const outOfTurn: Kind = {
 
 /** TM4, TM5, TM7: the precommit locked its round. A lock's round never decreases, and a later prevote needs vr ≥ it. */
 const amnesia: Kind = {
-  id: 'T1',
+  id: 'E14',
   title: 'a vote against its own lock',
   convicts(parts) {
     const [locked, later] = ['PRECOMMIT', 'PREVOTE'].map((kind) =>
@@ -118,7 +118,7 @@ function breaksLock(prevote: Prevote, { height, round, digest }: Precommit): boo
 
 /** TM1: a proposer repeats a value only with the proof that it has checked, signatures included. */
 const falseProof: Kind = {
-  id: 'T2',
+  id: 'E15',
   title: 'a proposal with a false proof',
   convicts([part, second], verification) {
     if (second || part?.body.kind !== 'PROPOSAL') return null;
@@ -174,7 +174,7 @@ function conflictOf(
 /**
  * Let v be decided in round r, and another value in r′ ≥ r. If r′ = r, f + 1 replicas signed both certificates (E2).
  * Otherwise take the first proof for another value from round r on. If it is of round r, f + 1 of its signers also
- * signed the proof for v (E2). If it is later, its vr is below r, and f + 1 of its signers had precommitted v (T1).
+ * signed the proof for v (E2). If it is later, its vr is below r, and f + 1 of its signers had precommitted v (E14).
  *
  * With at most 2f liars, an honest replica has each of these proofs. The two proofs of round r may be at two replicas,
  * so a replica that cannot tell shows the others what it has of that round.

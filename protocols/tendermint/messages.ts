@@ -23,7 +23,7 @@ export interface Proposal {
   readonly digest: string;
   /** vr: the round in which a quorum prevoted this value; `null` for a new value. */
   readonly validRound: number | null;
-  /** These prevotes; empty for a new value. They are signed too, so nobody else can attach false ones (T2). */
+  /** These prevotes; empty for a new value. They are signed too, so nobody else can attach false ones (E15). */
   readonly proof: Prevotes;
 }
 
@@ -34,7 +34,7 @@ export interface Prevote {
   readonly round: number;
   /** `null`: nil, the vote for nothing. */
   readonly digest: string | null;
-  /** Of the proposal that it answers; `null` with nil. Not in the paper: it makes a forgotten lock provable (T1). */
+  /** Of the proposal that it answers; `null` with nil. Not in the paper: it makes a forgotten lock provable (E14). */
   readonly validRound: number | null;
 }
 

@@ -77,7 +77,7 @@ export function isProven(proposal: Proposal, setting: Voters): boolean {
  * TM3 and TM4, lines 23 and 29: a locked replica prevotes only for a value whose proof is at least as new as its lock.
  * If the locked value was decided, f + 1 honest replicas are locked on it, and no such proof can exist for another.
  *
- * TM5: the paper also allows the locked value itself, with any vr. Without that exception, one prevote convicts (T1).
+ * TM5: the paper also allows the locked value itself, with any vr. Without that exception, one prevote convicts (E14).
  */
 export function isAllowedByLock({ validRound }: Proposal, locked: Lock | null): boolean {
   return locked === null || (validRound !== null && locked.round <= validRound);

@@ -72,8 +72,8 @@ export function ambiguousNames(sources: readonly Source[]): string[] {
 
 const isProtocol = (path: string): boolean => path.startsWith('protocols/');
 
-/** The number of a rule, an invariant, a scenario or a lie: `K2`, `HB-12`, `TMI7`. */
-const ruleNumbers = /\b[A-Z]{1,4}-?\d+[a-z]?\b/g;
+/** The number of a rule, an invariant, a scenario or a lie: `K2`, `HBR12`, `TMI7`. */
+const ruleNumbers = /\b[A-Z]{1,4}\d+[a-z]?\b/g;
 
 /** A place in a paper, or the words that say that the paper has no such place. A rule's number alone is no source. */
 const citation =

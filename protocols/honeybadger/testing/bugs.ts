@@ -28,7 +28,7 @@ export const bugs: readonly BadgerBug[] = [
     {
       name: 'ready-not-passed-on',
       title: 'A replica sends READY only after a quorum of ECHO, not after f + 1 READY',
-      seenIn: 'Bracha’s broadcast without its second rule (HB-2)',
+      seenIn: 'Bracha’s broadcast without its second rule (HBR2)',
       breaks: 'liveness',
     },
     { readyFor: ({ echoes }, n) => honest.namedBy(byzantineQuorum(n), echoes) },
@@ -38,7 +38,7 @@ export const bugs: readonly BadgerBug[] = [
     {
       name: 'echoes-twice',
       title: 'A replica echoes every batch that the proposer sends',
-      seenIn: 'HB-2 without “once”',
+      seenIn: 'HBR2 without “once”',
       breaks: 'safety',
     },
     { mayEcho: () => true },
@@ -48,7 +48,7 @@ export const bugs: readonly BadgerBug[] = [
     {
       name: 'executes-in-order-of-delivery',
       title: 'A replica executes the batches in the order in which it delivered them',
-      seenIn: 'HB-8 left out',
+      seenIn: 'HBR8 left out',
       breaks: 'safety',
     },
     {
@@ -62,7 +62,7 @@ export const bugs: readonly BadgerBug[] = [
     {
       name: 'share-with-the-batch',
       title: 'A replica releases its decryption share as soon as it has a batch',
-      seenIn: 'HB-7 without “only then”',
+      seenIn: 'HBR7 without “only then”',
       breaks: 'safety',
     },
     { releasable: ({ proposals }) => proposals.filter((one) => one.echoed ?? one.delivered) },
@@ -71,7 +71,7 @@ export const bugs: readonly BadgerBug[] = [
     {
       name: 'stops-waiting-after-deliveries',
       title: 'A replica votes against all missing batches once it has delivered n − f',
-      seenIn: 'The first attempt that §4.4 of the paper rejects (HB-5)',
+      seenIn: 'The first attempt that §4.4 of the paper rejects (HBR5)',
       breaks: 'safety',
     },
     {
@@ -84,7 +84,7 @@ export const bugs: readonly BadgerBug[] = [
     {
       name: 'waits-for-all-batches',
       title: 'A replica never votes against a batch',
-      seenIn: 'HB-5 left out',
+      seenIn: 'HBR5 left out',
       breaks: 'liveness',
     },
     { stopsWaiting: () => false },

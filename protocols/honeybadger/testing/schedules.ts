@@ -55,7 +55,7 @@ export const twoBatches = healed(
   write(10, 0, 'soup'),
 );
 
-/** HBS4. Only one honest replica gets three READY, so no f + 1 can tell the others what the slot executes (HB-14). */
+/** HBS4. Only one honest replica gets three READY, so no f + 1 can tell the others what the slot executes (HBR14). */
 export const batchForTwo = scriptOf(
   'a proposer sends its batch to two of the three others, and its READY to one',
   [

@@ -70,7 +70,7 @@ const lies: readonly BehaviourKind<unknown, unknown, unknown>[] = [
       liars <= f
         ? 'A copy counts as one vote of the liar, or is refused. It may contradict what the liar signed before.'
         : 'More liars than the protocol tolerates: their copies can complete a quorum for anything.',
-    convictedBy: 'E1 E2 E3 E4 E5 E6 E7 E8 E9 E10 E11 E13 E17 T1 T2'.split(' '),
+    convictedBy: 'E1 E2 E3 E4 E5 E6 E7 E8 E9 E10 E11 E13 E14 E15 E17'.split(' '),
     begin: (behaviour, liar) =>
       passingOn(liar.self, victimsOf(behaviour, liar), (message) => signedBy(liar.self, message)),
   },

@@ -122,8 +122,8 @@ function mutate(mutator: Mutator<unknown>): Kind {
       'E10',
       'E11',
       'E13',
-      'T1',
-      'T2',
+      'E14',
+      'E15',
     ],
     begin: (behaviour, liar) => {
       const victims = victimsOf(behaviour, liar);

@@ -99,7 +99,7 @@ export const bugs: readonly TendermintBug[] = [
   unsafe(
     [
       'prevote-hides-vr',
-      'TM5, T1',
+      'TM5, E14',
       'A prevote does not name the vr of its proposal, so an honest replica seems to forget its lock.',
     ],
     { prevoteFor: (proposal) => honest.prevoteFor({ ...proposal, validRound: null }) },

@@ -184,7 +184,7 @@ const amnesia: Kind = {
     liars <= f
       ? 'Nothing changes until a round fails. Then the honest locks hold, and its two votes convict the liar.'
       : 'If the victims are cut off from the others, they decide another value in a later round: a fork.',
-  convictedBy: ['T1'],
+  convictedBy: ['E14'],
   begin(behaviour, liar) {
     const { state, self } = liar;
     const victims = halfOf(behaviour, liar);
@@ -284,7 +284,7 @@ const falseProof = editing(
     title: 'When you propose, claim a proof that you lack',
     forecast: () =>
       'The others check the proof and prevote nil. The signed proposal convicts the liar.',
-    convictedBy: ['T2'],
+    convictedBy: ['E15'],
   },
   victimsOf,
   (liar) => (message, to) => {

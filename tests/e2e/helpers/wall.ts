@@ -11,7 +11,7 @@ const forbidden = [
   /\b\d+\/\d+\b/,
   /\b[vhb]\d+\b/,
   /\bslow \d|\bstale\b/,
-  /\([A-Z]{1,4}-?\d/,
+  /\([A-Z]{1,4}\d/,
   /\bMissing:/,
 ];
 

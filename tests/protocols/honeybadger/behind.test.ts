@@ -18,7 +18,7 @@ test.each([
   { delay: 80, away: 30, characters: 1, installs: [] },
   { delay: 30, away: 34, characters: 16_000, installs: [3] },
 ])(
-  '[HB-14] [HB-11] $delay ticks away and $away slots of $characters characters behind, it gets level and votes while people write',
+  '[HBR14] [HBR11] $delay ticks away and $away slots of $characters characters behind, it gets level and votes while people write',
   ({ delay, away, characters, installs }) => {
     const world = new World(4, { checkers: 'off' });
     world.cutOff(3);
@@ -36,7 +36,7 @@ test.each([
 );
 
 test.each([1, 7, 19])(
-  '[HB-14] a replica that has missed %i slots of a cluster that is idle now gets them, and all fall silent',
+  '[HBR14] a replica that has missed %i slots of a cluster that is idle now gets them, and all fall silent',
   (slots) => {
     const world = new World();
     world.cutOff(3);
@@ -54,7 +54,7 @@ test.each([1, 7, 19])(
   },
 );
 
-test('[HB-14] a replica whose window is full because it lost the proofs of checkpoints gets them again', () => {
+test('[HBR14] a replica whose window is full because it lost the proofs of checkpoints gets them again', () => {
   const world = new World();
   world.cutOff(3);
   world.writeEach(25);
@@ -67,7 +67,7 @@ test('[HB-14] a replica whose window is full because it lost the proofs of check
   expect(world.executed()).toEqual([25, 25, 25, 25]);
 });
 
-test('[HB-14] G14: what a liar says that it has executed counts for nothing', () => {
+test('[HBR14] G14: what a liar says that it has executed counts for nothing', () => {
   const world = new World();
   world.inject(lie(0, 'G14'));
   world.cutOff(3);
@@ -78,7 +78,7 @@ test('[HB-14] G14: what a liar says that it has executed counts for nothing', ()
   expect([1, 2, 3].map((n) => world.values(3, n))).toEqual([['1'], ['2'], ['3']]);
 });
 
-test('[HB-13] [HB-14] one replica has a stable checkpoint, one restarts before it, and one is behind: the three go on', () => {
+test('[HBR13] [HBR14] one replica has a stable checkpoint, one restarts before it, and one is behind: the three go on', () => {
   const world = new World();
   world.cutOff(3);
   world.lose((_, to, { type }) => to !== 0 && (type === 'CHECKPOINT' || type === 'STABLE'));
@@ -94,7 +94,7 @@ test('[HB-13] [HB-14] one replica has a stable checkpoint, one restarts before i
   expect(world.subset(0, 9)).toEqual([0, 1, 3]);
 });
 
-test('[HB-12] a replica that is behind catches up in time to replace one that crashes', () => {
+test('[HBR12] a replica that is behind catches up in time to replace one that crashes', () => {
   const world = new World();
   world.cutOff(3);
   world.writeEach(5);
@@ -104,7 +104,7 @@ test('[HB-12] a replica that is behind catches up in time to replace one that cr
   expect(world.subset(3, 6)).toEqual([0, 1, 3]);
 });
 
-test('[HB-16] while the others have work, a command at a slower replica takes about two round trips', () => {
+test('[HBR16] while the others have work, a command at a slower replica takes about two round trips', () => {
   const world = new World(4, { checkers: 'off' });
   world.slowDown(3, 50);
   world.writeEvery(20, 10);
@@ -114,7 +114,7 @@ test('[HB-16] while the others have work, a command at a slower replica takes ab
   expect(present(asked).answeredAt).not.toBeNull();
 });
 
-test('[HB-15] AL9: a liar gets two empty slots at once, then fewer and fewer, and delays no command', () => {
+test('[HBR15] AL9: a liar gets two empty slots at once, then fewer and fewer, and delays no command', () => {
   const world = new World();
   world.inject(lie(0, 'AL9'));
   world.ask(1, 'a');
@@ -128,7 +128,7 @@ test('[HB-15] AL9: a liar gets two empty slots at once, then fewer and fewer, an
   expect(world.simulation.clients.unanswered()).toBe(0);
 });
 
-test('[HB-10] a request that only a half-cut replica holds makes nobody run empty slots', () => {
+test('[HBR10] a request that only a half-cut replica holds makes nobody run empty slots', () => {
   const world = new World();
   world.lose((from, to) => from === 3 && to !== 0);
   world.ask(3, 'a');
@@ -136,13 +136,13 @@ test('[HB-10] a request that only a half-cut replica holds makes nobody run empt
   expect(world.executed()).toEqual([0, 0, 0, 0]);
 });
 
-test('[HB-10] a replica that has spent its batch for a slot that only it has begun gets its next command through', () => {
+test('[HBR10] a replica that has spent its batch for a slot that only it has begun gets its next command through', () => {
   const world = new World();
   world.lose((from, to) => from === 3 && to !== 0);
   world.ask(3, 'a');
   world.run(20);
   world.ask(0, 'b');
-  // Two periods of the timer of HB-12. The client tries again only after four.
+  // Two periods of the timer of HBR12. The client tries again only after four.
   world.run(320);
   expect(world.values(1, 2)).toEqual(['b']);
 });

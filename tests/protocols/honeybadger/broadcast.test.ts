@@ -23,7 +23,7 @@ const tea = 'bb';
 const fetch = (payload: string, position = one) =>
   ({ type: 'FETCH-BATCH', ...position, digest: digestOfPayload(payload) }) as const;
 
-describe('[HB-2] VAL', () => {
+describe('[HBR2] VAL', () => {
   test('[K2] the batch is on the disk before its ECHO goes to all', () => {
     const bench = new Bench();
     const effects = bench.hear(1, val(one, []));
@@ -57,7 +57,7 @@ describe('[HB-2] VAL', () => {
   });
 });
 
-describe('[HB-2] ECHO and READY', () => {
+describe('[HBR2] ECHO and READY', () => {
   test.each([
     { n: 4, echoes: 3, readies: 2, delivers: 3 },
     { n: 5, echoes: 4, readies: 2, delivers: 3 },
@@ -91,7 +91,7 @@ describe('[HB-2] ECHO and READY', () => {
     }
   });
 
-  test('[HB-4] it delivers once, and then votes for the batch', () => {
+  test('[HBR4] it delivers once, and then votes for the batch', () => {
     const bench = new Bench();
     const effects = bench.deliver(one, soup);
     expect(messagesIn(effects, 'BVAL').map(({ statement }) => statement.body)).toEqual([
@@ -110,7 +110,7 @@ describe('[HB-2] ECHO and READY', () => {
   });
 });
 
-describe('[HB-3] a missing batch', () => {
+describe('[HBR3] a missing batch', () => {
   test('is asked of each replica that echoed it, once, and only when it can be delivered', () => {
     const bench = new Bench();
     const echoes = [vote('ECHO', 1, one, soup), vote('ECHO', 3, one, tea)];
@@ -140,7 +140,7 @@ describe('[HB-3] a missing batch', () => {
     expect(sent(bench.hear(3, vote('READY', 3, one, soup)))).toEqual([]);
   });
 
-  test('[HB-12] is asked for again after a time without progress', () => {
+  test('[HBR12] is asked for again after a time without progress', () => {
     const bench = new Bench();
     bench.hear(1, vote('ECHO', 1, one, soup));
     bench.hearEach([1, 2], (by) => vote('READY', by, one, soup));
@@ -192,14 +192,14 @@ describe('what a replica does not keep', () => {
     ['[K9] statements that a stranger brings', 9, statements(1, 1)],
     ['[K9] a STATUS of a stranger', 9, [status({ hasRequests: true })]],
     ['[K9] statements of a stranger', 1, statements(9, 1)],
-    ['[HB-10] [K11] statements for the third slot ahead', 1, statements(1, 3)],
+    ['[HBR10] [K11] statements for the third slot ahead', 1, statements(1, 3)],
   ])('%s', (_, from, messages) => {
     const bench = new Bench();
     expect(messages.flatMap((message) => bench.hear(from, message))).toEqual([]);
     expect(bench.state.slots.size).toBe(0);
   });
 
-  test('[HB-10] but it echoes for the second slot ahead, without proposing', () => {
+  test('[HBR10] but it echoes for the second slot ahead, without proposing', () => {
     expect(sent(new Bench().hear(1, val(at(2, 1), soup)))).toEqual(['ECHO 0123']);
   });
 
@@ -207,7 +207,7 @@ describe('what a replica does not keep', () => {
     expect(sent(new Bench().hear(1, val(at(1, 4), soup, 1)))).toEqual([]);
   });
 
-  test('[HB-11] statements for slots up to its stable checkpoint', () => {
+  test('[HBR11] statements for slots up to its stable checkpoint', () => {
     const bench = new Bench({ checkpointEvery: 2 });
     bench.advance(2);
     const old = [...statements(1, 1), ...statements(1, 2)];

@@ -5,7 +5,7 @@ import { nonEmpty } from '../../setup/present.ts';
 import { size } from '../../setup/size.ts';
 
 test.each(['VAL', 'ECHO', 'READY', 'BVAL', 'AUX', 'CONF', 'COIN', 'DECIDED', 'SHARES'])(
-  '[HB-12] all %s messages are lost for a while: they are repeated, and the cluster falls silent',
+  '[HBR12] all %s messages are lost for a while: they are repeated, and the cluster falls silent',
   (type) => {
     const world = new World(4, { switches: ['real-coins'] });
     world.lose((_, __, message) => message.type === type);
@@ -23,7 +23,7 @@ test.each(['VAL', 'ECHO', 'READY', 'BVAL', 'AUX', 'CONF', 'COIN', 'DECIDED', 'SH
 );
 
 test.each(size({ quick: [1, 4, 7, 12], full: Array.from({ length: 12 }, (_, i) => i + 1) }))(
-  '[HB-13] all crash %i ticks into a slot, and three come back: nobody says two things',
+  '[HBR13] all crash %i ticks into a slot, and three come back: nobody says two things',
   (ticks) => {
     const world = new World(4, { seed: ticks, switches: ticks % 2 ? ['real-coins'] : [] });
     world.writeEach(2);

@@ -27,7 +27,7 @@ const proposed = (effects: Effects) => messagesIn(effects, 'VAL').map(({ payload
 const encrypted = (n: number, ciphertext: string) =>
   ({ type: 'encrypted', body: labelOf(at(n, 0)), ciphertext }) as const;
 
-describe('[HB-1] the own batch', () => {
+describe('[HBR1] the own batch', () => {
   test('is encrypted once, for its slot and place, and proposed once', () => {
     const bench = new Bench();
     const effects = bench.request(1);
@@ -79,7 +79,7 @@ describe('[HB-1] the own batch', () => {
   });
 });
 
-describe('[HB-10] a replica without requests', () => {
+describe('[HBR10] a replica without requests', () => {
   test.each([
     ['an encrypted batch', val(one, 'a')],
     ['a batch in clear', val(one, batch(1))],
@@ -112,13 +112,13 @@ describe('[HB-10] a replica without requests', () => {
 test.each([
   [2, 1],
   [3, 0],
-])('[HB-14] if f + 1 are in slot %i, it makes %i proposals for slot 1', (executed, count) => {
+])('[HBR14] if f + 1 are in slot %i, it makes %i proposals for slot 1', (executed, count) => {
   const bench = new Bench(inClear);
   bench.hearEach([1, 2], () => status({ executed }));
   expect(proposed(bench.request(1))).toHaveLength(count);
 });
 
-test('[HB-11] beyond its window it neither proposes nor executes', () => {
+test('[HBR11] beyond its window it neither proposes nor executes', () => {
   const bench = new Bench({ ...inClear, checkpointEvery: 2 });
   for (const n of [1, 2, 3, 4, 5]) bench.tell(n, []);
   expect([bench.state.executed, proposed(bench.request(1))]).toEqual([4, []]);
@@ -130,20 +130,20 @@ describe('the common subset', () => {
       body.value === 0 ? body.instance : [],
     );
 
-  test('[HB-5] it votes against missing batches once n − f agreements have output 1', () => {
+  test('[HBR5] it votes against missing batches once n − f agreements have output 1', () => {
     const bench = new Bench();
     for (const place of [1, 2, 3]) expect(against(bench.deliver(at(1, place), []))).toEqual([]);
     for (const place of [1, 2]) expect(against(bench.decide(at(1, place), 1))).toEqual([]);
     expect(against(bench.decide(at(1, 3), 1))).toEqual([100]);
   });
 
-  test('[HB-5] an output of 0 does not count for that', () => {
+  test('[HBR5] an output of 0 does not count for that', () => {
     const bench = new Bench();
     const outputs = [bench.decide(one, 1), bench.decide(at(1, 2), 1), bench.decide(at(1, 3), 0)];
     expect(against(outputs.flat())).toEqual([]);
   });
 
-  test('[HB-6] [HB-7] it waits for all outputs and all batches, and only then gives its shares, once', () => {
+  test('[HBR6] [HBR7] it waits for all outputs and all batches, and only then gives its shares, once', () => {
     const bench = new Bench();
     const before = [
       ...bench.deliver(one, 'aa'),
@@ -164,7 +164,7 @@ describe('the common subset', () => {
   });
 });
 
-describe('[HB-7] opening a batch', () => {
+describe('[HBR7] opening a batch', () => {
   const signers = (effects: Effects) =>
     jobsIn(effects).map((job) => 'shares' in job && job.shares.map(({ signer }) => signer));
   const body = labelOf(one);
@@ -207,7 +207,7 @@ describe('[HB-7] opening a batch', () => {
     expect(bench.state.executed).toBe(1);
   });
 
-  test('[HB-11] ignores an answer for a slot up to the stable checkpoint', () => {
+  test('[HBR11] ignores an answer for a slot up to the stable checkpoint', () => {
     const bench = new Bench({ checkpointEvery: 2 });
     bench.advance(2);
     for (const n of [1, 2]) {
@@ -234,7 +234,7 @@ test('[CC7] of all that its agreements report, screens hear only of false shares
   expect(bench.proposal(one)?.agreement.decided?.value).toBe(1);
 });
 
-describe('[HB-8] execution', () => {
+describe('[HBR8] execution', () => {
   test('goes by place, and leaves out repeated requests and those of earlier slots', () => {
     const bench = new Bench();
     bench.runSlot(batch(1));
@@ -255,7 +255,7 @@ describe('[HB-8] execution', () => {
   });
 });
 
-describe('[HB-15] pauses', () => {
+describe('[HBR15] pauses', () => {
   /** Each of these replicas wants the next slot. Returns whether replica 0 proposes for it. */
   function isBegunFor(bench: Bench, ...places: number[]): boolean {
     const wanted = status({ hasRequests: true, executed: bench.state.executed });
@@ -330,7 +330,7 @@ describe('[HB-15] pauses', () => {
   });
 });
 
-describe('[HB-16] a request whose batch is left out', () => {
+describe('[HBR16] a request whose batch is left out', () => {
   const forwarded = (effects: Effects) => messagesIn(effects, 'REQUEST').map((one) => one.requests);
 
   test('goes to the others after the second time, and only then', () => {
@@ -349,7 +349,7 @@ describe('[HB-16] a request whose batch is left out', () => {
     expect(forwarded(bench.runSlot(batch(1)))).toEqual([[other]]);
   });
 
-  test('[HB-10] makes the replica that gets it begin a slot', () => {
+  test('[HBR10] makes the replica that gets it begin a slot', () => {
     const effects = new Bench(inClear).hear(3, { type: 'REQUEST', requests: batch(1) });
     expect(proposed(effects)).toEqual([batch(1)]);
   });

@@ -33,7 +33,7 @@ const proofOf = (n: number, digest: string) =>
 /** The first timeout notices the last progress, and the second that there was no more. */
 const waitInVain = (bench: Bench) => [bench.timeout('repeat'), bench.timeout('repeat')].flat();
 
-describe('[HB-12] the timer', () => {
+describe('[HBR12] the timer', () => {
   test('doubles three times without progress, and is short again at once after progress', () => {
     const bench = new Bench();
     expect(bench.born).toEqual([]);
@@ -95,7 +95,7 @@ describe('[HB-12] the timer', () => {
     expect([sent(effects)[0], notesIn(effects)]).toEqual(['STATUS 123', []]);
   });
 
-  test('[HB-11] turns to the next replica for a state', () => {
+  test('[HBR11] turns to the next replica for a state', () => {
     const bench = new Bench();
     expect(sent(bench.hear(3, proofOf(8, 'a'.repeat(64))))).toEqual(['FETCH-DECIDED 1']);
     expect(sent(bench.timeout('repeat'))).toEqual(['STATUS 123', 'FETCH-DECIDED 2']);
@@ -112,7 +112,7 @@ describe('[HB-12] the timer', () => {
       (bench, place) => bench.decide(at(1, place), place === 0 ? 0 : 1),
       { undelivered: [101, 102, 103, 200, 201, 202, 203], running: [200, 201, 202, 203] },
     ],
-  ])('[HB-14] in a slot that it was only told, it asks all %s', (_, act, lacks) => {
+  ])('[HBR14] in a slot that it was only told, it asks all %s', (_, act, lacks) => {
     const bench = new Bench();
     bench.tell(1, []);
     bench.hear(3, status({ executed: 1 }));
@@ -133,7 +133,7 @@ describe('[HB-12] the timer', () => {
   });
 });
 
-describe('[HB-12] the answer to a STATUS', () => {
+describe('[HBR12] the answer to a STATUS', () => {
   function midSlot(): Bench {
     const bench = new Bench();
     bench.deliver(one, 'aa');
@@ -174,14 +174,14 @@ describe('[HB-12] the answer to a STATUS', () => {
     expect(sent(bench.hear(3, question))).toContain('SHARES 3');
   });
 
-  test('[HB-11] has the proof of a later checkpoint', () => {
+  test('[HBR11] has the proof of a later checkpoint', () => {
     const bench = new Bench({ checkpointEvery: 2 });
     bench.advance(2);
     expect(sent(bench.hear(3, status({ executed: 2 })))).toEqual(['STABLE 3']);
   });
 });
 
-describe('[HB-14] a replica that is behind', () => {
+describe('[HBR14] a replica that is behind', () => {
   const inSlot = (n: number) => (by: number) => vote('ECHO', by, at(n, 1), []);
 
   test('asks all at once when it has dropped messages of f + 1, and once in each period', () => {
@@ -217,7 +217,7 @@ describe('[HB-14] a replica that is behind', () => {
     expect(sent(bench.tell(bench.state.executed + 1, []))).toEqual(['STATUS 123']);
   });
 
-  test('[HB-11] asks again when it has installed a state, and forgets what it was told before', () => {
+  test('[HBR11] asks again when it has installed a state, and forgets what it was told before', () => {
     const ahead = new Bench({ checkpointEvery: 2 });
     ahead.advance(2);
     const { checkpoints } = ahead.state.stable;
@@ -296,7 +296,7 @@ describe('[HB-14] a replica that is behind', () => {
   });
 });
 
-describe('[HB-14] a replica that helps', () => {
+describe('[HBR14] a replica that helps', () => {
   test('[K11] tells each missed slot once in a period, with the proofs of checkpoints', () => {
     const bench = new Bench({ checkpointEvery: 2 });
     bench.advance(5);
@@ -331,7 +331,7 @@ describe('[HB-14] a replica that helps', () => {
     expect(sent(bench.tell(last + 2, []))).toEqual(['EXECUTED 2']);
   });
 
-  test('[HB-11] tells nothing if it has deleted the next slot of the asker, but offers a state on request', () => {
+  test('[HBR11] tells nothing if it has deleted the next slot of the asker, but offers a state on request', () => {
     const before = new Bench({ checkpointEvery: 2 });
     before.advance(3);
     const bench = new Bench({ checkpointEvery: 2, disk: before.disk });
@@ -354,7 +354,7 @@ describe('[HB-14] a replica that helps', () => {
   });
 });
 
-describe('[HB-13] a restart', () => {
+describe('[HBR13] a restart', () => {
   function diskInSlot2(): ReadonlyMap<string, Json> {
     const bench = new Bench();
     bench.tell(1, batch(1));
@@ -390,7 +390,7 @@ describe('[HB-13] a restart', () => {
     expect(JSON.stringify(effects.slice(0, place))).toContain('executed/');
   });
 
-  test('[HB-11] a stable checkpoint replaces all records up to it, and no later one', () => {
+  test('[HBR11] a stable checkpoint replaces all records up to it, and no later one', () => {
     const bench = new Bench({ checkpointEvery: 2 });
     bench.advance(1);
     for (const n of [1, 2, 3]) bench.deliver(at(n, 3), []);

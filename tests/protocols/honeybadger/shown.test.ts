@@ -257,10 +257,10 @@ test.each<[BadgerNote, string, string]>([
     'a coin in slot 3, from Ana',
     'CC7',
   ],
-  [{ note: 'recovered', stable: 8, slots: 2 }, 'after slot 8 and its votes in 2 slots', 'HB-13'],
-  [{ note: 'subsetAgreed', n: 3, batches: 3, without: [r(1)] }, 'for slot 3, without', 'HB-6'],
-  [{ note: 'checkpointStable', n: 8 }, 'slot 8', 'HB-11'],
-  [{ note: 'stateInstalled', n: 8, from: r(1) }, 'slot 8', 'HB-11'],
+  [{ note: 'recovered', stable: 8, slots: 2 }, 'after slot 8 and its votes in 2 slots', 'HBR13'],
+  [{ note: 'subsetAgreed', n: 3, batches: 3, without: [r(1)] }, 'for slot 3, without', 'HBR6'],
+  [{ note: 'checkpointStable', n: 8 }, 'slot 8', 'HBR11'],
+  [{ note: 'stateInstalled', n: 8, from: r(1) }, 'slot 8', 'HBR11'],
 ])('event %# passes the schema, and is told with its fields and its rule', (note, words, rule) => {
   expect(v.is(badgerEvents.schema, note)).toBe(true);
   const told = badgerEvents.tell(note, { who: r(0), nameOf: () => 'Ana', waited: '' });

@@ -26,7 +26,7 @@ describe('the own batch', () => {
   const draw = (waiting: object[], seed: number, by = setting) =>
     rules.drawBatch(waiting as SignedRequest[], seed, by).map(({ seq }) => seq);
 
-  test('[HB-1] has ⌈B/n⌉ of the first B requests, each as often as the others', () => {
+  test('[HBR1] has ⌈B/n⌉ of the first B requests, each as often as the others', () => {
     const batches = Array.from({ length: 1_000 }, (_, seed) => draw(requests(20), seed));
     expect(new Set(batches.map(({ length }) => length))).toEqual(new Set([3]));
     const times = countByKind(batches.flat().map((seq) => ({ type: `${seq}` })));
@@ -35,7 +35,7 @@ describe('the own batch', () => {
       expect(Math.abs(count - 300)).toBeLessThan(60);
   });
 
-  test('[HB-1] of the longest values fits one message when it is encrypted', () => {
+  test('[HBR1] of the longest values fits one message when it is encrypted', () => {
     const world = new World();
     world.ask(0, ...Array.from({ length: 4 }, () => '\u0001'.repeat(16_384)));
     world.run(100);
@@ -44,7 +44,7 @@ describe('the own batch', () => {
     expect(Math.max(...sizes)).toBeLessThan(2 ** 20);
   });
 
-  test('[HB-1] [HBI5] requests that all know: each replica draws others, and a request waits few slots', () => {
+  test('[HBR1] [HBI5] requests that all know: each replica draws others, and a request waits few slots', () => {
     const create = (context: Parameters<typeof createReplica>[0]) =>
       createReplica(context, rules, { requestsPerSlot: 16 });
     const world = new World(4, { bug: { ...badgerHarness.bugs[0], create } as never });
@@ -70,7 +70,7 @@ describe('the own batch', () => {
 });
 
 describe('the common subset', () => {
-  test('[HBS1] [HB-4] [HB-6] with all up, it has n or n − 1 batches, the same for all', () => {
+  test('[HBS1] [HBR4] [HBR6] with all up, it has n or n − 1 batches, the same for all', () => {
     const sizes = Array.from({ length: 12 }, (_, seed) => {
       const world = new World(4, { seed, network: uneven });
       world.inject(...slow(3, [0, 1, 2], 10 * seed));
@@ -83,7 +83,7 @@ describe('the common subset', () => {
   });
 
   test.each([4, 5, 7])(
-    '[HBS2] [HB-5] with f of %i crashed, it has the rest, before any timer ends',
+    '[HBS2] [HBR5] with f of %i crashed, it has the rest, before any timer ends',
     (n) => {
       const world = new World(n);
       const up = n - Math.floor((n - 1) / 3);
@@ -96,7 +96,7 @@ describe('the common subset', () => {
     },
   );
 
-  test('[HB-8] batches execute by place, and a request in several batches executes once', () => {
+  test('[HBR8] batches execute by place, and a request in several batches executes once', () => {
     const world = new World(4, { clientRepeatPerMille: 1_000 });
     for (const client of [3, 2, 1, 0]) world.ask(client, `${client}a`, `${client}b`);
     world.run(50);
@@ -112,7 +112,7 @@ describe('the common subset', () => {
     expect(world.state(0).index).toBe(8);
   });
 
-  test('[HB-10] an idle cluster is silent, before and after its work', () => {
+  test('[HBR10] an idle cluster is silent, before and after its work', () => {
     const world = new World();
     world.run(10_000);
     expect(world.sent).toEqual([]);
@@ -127,7 +127,7 @@ describe('the common subset', () => {
 
 describe('a proposer that lies', () => {
   test.each([[[1]], [[1, 2]], [[2, 3]]])(
-    '[HBS3] [HB-2] tells %j another batch: all deliver the same, and hold both',
+    '[HBS3] [HBR2] tells %j another batch: all deliver the same, and hold both',
     (to) => {
       const world = new World();
       world.inject(lie(0, 'AL1', to));
@@ -150,7 +150,7 @@ describe('a proposer that lies', () => {
     for (const i of [1, 2, 3, 4, 5, 6]) expect(world.subset(i)).toEqual([1, 2, 3, 4, 5, 6]);
   });
 
-  test('[HBS4] [HB-3] reaches two of three and echoes: the third fetches the batch', () => {
+  test('[HBS4] [HBR3] reaches two of three and echoes: the third fetches the batch', () => {
     const world = new World();
     world.inject(lie(0, 'AL2', [3]));
     world.ask(0, 'a');
@@ -168,7 +168,7 @@ describe('a proposer that lies', () => {
     for (const i of [1, 2, 3]) expect(world.subset(i)).toEqual([1, 2, 3]);
   });
 
-  test.each(['AL5', 'AL6'])('[HB-7] %s: garbage and forged requests are empty for all', (what) => {
+  test.each(['AL5', 'AL6'])('[HBR7] %s: garbage and forged requests are empty for all', (what) => {
     const world = new World();
     world.inject(lie(0, what));
     world.ask(0, 'a');
@@ -184,7 +184,7 @@ describe('a proposer that lies', () => {
     expect(world.simulation.clients.unanswered()).toBe(0);
   });
 
-  test('[HB-8] AL7: old and repeated requests execute once', () => {
+  test('[HBR8] AL7: old and repeated requests execute once', () => {
     const world = new World();
     world.inject(lie(0, 'AL7'));
     world.writeEach(2);
@@ -192,7 +192,7 @@ describe('a proposer that lies', () => {
     expect([world.values(1, 1), world.values(1, 2)]).toEqual([['1'], ['2']]);
   });
 
-  test('[HB-7] AL4: a false share is found, and another takes its place', () => {
+  test('[HBR7] AL4: a false share is found, and another takes its place', () => {
     const world = new World();
     world.inject(lie(0, 'AL4'));
     world.writeEach(1);

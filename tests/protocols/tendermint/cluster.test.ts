@@ -179,7 +179,7 @@ test.each([
   ['TL6', []],
   ['TL7', []],
   ['TL8', []],
-  ['TL9', ['T2']],
+  ['TL9', ['E15']],
 ])('one liar with %s stops nothing, and leaves the evidence %j', (what, kinds) => {
   const turn: ScriptStep = {
     type: 'turn',

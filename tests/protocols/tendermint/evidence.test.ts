@@ -35,10 +35,10 @@ test.each<[string, string, Parts]>([
   ['E2', 'a prevote and nil', [prevote(1, 1, A), prevote(1, 1, null)]],
   ['E2', 'a precommit and nil', [precommit(1, 0, null), precommit(1, 0, A)]],
   ['E13', 'a proposal out of turn', [proposal(0, A, [], { by: 2 })]],
-  ['T1', 'a new value after a lock', [precommit(1, 0, A), prevote(1, 1, B)]],
-  ['T1', 'a proof that is older than the lock', [precommit(1, 1, A), prevote(1, 2, B, 0)]],
-  ['T2', 'a proof of 2f prevotes', [proposal(1, A, proofOf(0, A, [0, 1]))]],
-  ['T2', 'a proof with false signatures', [proposal(1, A, forged)]],
+  ['E14', 'a new value after a lock', [precommit(1, 0, A), prevote(1, 1, B)]],
+  ['E14', 'a proof that is older than the lock', [precommit(1, 1, A), prevote(1, 2, B, 0)]],
+  ['E15', 'a proof of 2f prevotes', [proposal(1, A, proofOf(0, A, [0, 1]))]],
+  ['E15', 'a proof with false signatures', [proposal(1, A, forged)]],
 ])('[%s] %s, in any order', (kind, _what, parts) => {
   expect([kindsFound(parts), kindsFound(parts.toReversed())]).toEqual([[kind], [kind]]);
 });
@@ -95,12 +95,12 @@ describe('after a fork: replica 0 has decided A in round 0, and replica 1 has de
 
   test('[TMS15] amnesia: the prevotes of the later round name both, and the grounds do so for anybody', () => {
     const verdict = named(1, forB(1));
-    expect(verdict).toMatchObject(both('T1'));
-    expect(named(1, verdict.grounds ?? [])).toMatchObject(both('T1'));
+    expect(verdict).toMatchObject(both('E14'));
+    expect(named(1, verdict.grounds ?? [])).toMatchObject(both('E14'));
   });
 
   test('if the later round has a proof, the round of that proof names them', () => {
-    expect(named(2, [proposal(2, B, forB(1)), ...forB(2, 1)])).toMatchObject(both('T1'));
+    expect(named(2, [proposal(2, B, forB(1)), ...forB(2, 1)])).toMatchObject(both('E14'));
   });
 
   test('two proofs of the first round, at two replicas: neither can tell alone, and their grounds name both', () => {
@@ -141,21 +141,21 @@ describe('evidence that another replica shows', () => {
     ['E13', 'nothing', []],
     ['E13', 'a vote', [prevote(1, 0, A)]],
     ['E13', 'a second part', [proposal(0, A, [], { by: 2 }), stable]],
-    ['T1', 'two signers', [precommit(1, 0, A), prevote(2, 1, B)]],
-    ['T1', 'no prevote', [precommit(1, 0, A), precommit(1, 1, B)]],
-    ['T1', 'no precommit', [prevote(1, 0, A), prevote(1, 1, B)]],
-    ['T1', 'a third part', [precommit(1, 0, A), prevote(1, 1, B), stable]],
-    ['T1', 'the locked value', [precommit(1, 0, A), prevote(1, 1, A)]],
-    ['T2', 'nothing', []],
-    ['T2', 'a valid proof', [proposal(1, A, proofOf(0, A))]],
-    ['T2', 'a second part', [proposal(1, A, forged), stable]],
+    ['E14', 'two signers', [precommit(1, 0, A), prevote(2, 1, B)]],
+    ['E14', 'no prevote', [precommit(1, 0, A), precommit(1, 1, B)]],
+    ['E14', 'no precommit', [prevote(1, 0, A), prevote(1, 1, B)]],
+    ['E14', 'a third part', [precommit(1, 0, A), prevote(1, 1, B), stable]],
+    ['E14', 'the locked value', [precommit(1, 0, A), prevote(1, 1, A)]],
+    ['E15', 'nothing', []],
+    ['E15', 'a valid proof', [proposal(1, A, proofOf(0, A))]],
+    ['E15', 'a second part', [proposal(1, A, forged), stable]],
   ])('[TMI9] %s with %s proves nothing', (id, _, parts) => {
     expect(claim(id, parts)).toBeNull();
   });
 
-  test('[T2] one false signature is enough', () => {
+  test('[E15] one false signature is enough', () => {
     expect(
-      claim('T2', [proposal(1, A, [...proofOf(0, A, [0, 1]), ...forged.slice(2)])]),
+      claim('E15', [proposal(1, A, [...proofOf(0, A, [0, 1]), ...forged.slice(2)])]),
     ).not.toBeNull();
   });
 
@@ -243,7 +243,7 @@ describe('certificates', () => {
       prevote(1, 0, B),
     ]);
     expect(mixed).toMatchObject({
-      evidence: [{ kind: 'T1' }, { kind: 'E2' }],
+      evidence: [{ kind: 'E14' }, { kind: 'E2' }],
       because: expect.stringContaining('locked'),
     });
     expect(mixed.grounds?.map(({ body }) => body.kind)).toEqual(Array(3).fill('PREVOTE'));

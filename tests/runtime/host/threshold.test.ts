@@ -108,7 +108,7 @@ describe.each<[string, Verifier, Signer[]]>([
     }
   });
 
-  test('[HB-7] a batch opens with any f + 1 shares of its own label, and with no other label', async () => {
+  test('[HBR7] a batch opens with any f + 1 shares of its own label, and with no other label', async () => {
     const batch = [await request()];
     const ciphertext = await encrypted({ body: label(0), batch });
     expect(ciphertext).not.toContain(bytesToHex(new TextEncoder().encode('lunch')));
@@ -121,7 +121,7 @@ describe.each<[string, Verifier, Signer[]]>([
     expect(await opened(ciphertext, label(1), 1, 3)).toMatchObject({ batch: [] });
   });
 
-  test('[HB-7] garbage is empty, and so is a batch with a forged request', async () => {
+  test('[HBR7] garbage is empty, and so is a batch with a forged request', async () => {
     const good = await request();
     const forged = await encrypted({ body: label(0), batch: [good, { ...good, seq: 2 }] });
     for (const ciphertext of ['', 'abc', 'ab'.repeat(200), forged]) {
@@ -130,7 +130,7 @@ describe.each<[string, Verifier, Signer[]]>([
   });
 });
 
-test('[HB-9] coin and encryption have separate keys', () => {
+test('[HBR9] coin and encryption have separate keys', () => {
   expect(new Set(Object.values(dealt.commitments).flat()).size).toBe(4);
 });
 

@@ -23,7 +23,7 @@ test.each([
   expect(Object.keys(present(forensics).evidence).sort()).toEqual(kinds);
 });
 
-test('[HB-15] a liar that begins empty slots lets the others come to rest', () => {
+test('[HBR15] a liar that begins empty slots lets the others come to rest', () => {
   const heal: ScriptStep = { type: 'heal', at: 300, core: [1, 2, 3] };
   const steps = [lie(0, 'AL9'), write(10, 1, 'soup'), heal];
   const outcome = playLies({ harness }, scriptOf('empty slots', steps, 300));

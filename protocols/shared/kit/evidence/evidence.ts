@@ -144,7 +144,7 @@ export function evidenceSchema<S extends Statement>(
   statement: v.GenericSchema<unknown, Signed<S>>,
 ): v.GenericSchema<unknown, Evidence<S>> {
   return v.strictObject({
-    kind: v.pipe(v.string(), v.regex(/^[ET]\d{1,2}$/)),
+    kind: v.pipe(v.string(), v.regex(/^E\d{1,2}$/)),
     cluster: v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/)),
     epoch: integerSchema,
     accused: replicaIdSchema,

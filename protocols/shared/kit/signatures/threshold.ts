@@ -2,7 +2,7 @@
  * Threshold signatures: any f + 1 shares of one body give the same signature, and f shares tell nothing about it. A
  * share travels like the share of an aggregate (`sayWithShare`), and a core asks its host to combine shares.
  *
- * The hash of such a signature is a common coin (CC10). Under a second key (HB-9), the signature of a label is the key
+ * The hash of such a signature is a common coin (CC10). Under a second key (HBR9), the signature of a label is the key
  * that opens what was encrypted for this label (Boneh and Franklin, 2001). So a copy of a ciphertext under another label
  * does not open, and because the signature is unique, a bad ciphertext is empty for all replicas alike.
  */

@@ -45,7 +45,7 @@ test('[TMS15] two liars forget their locks; the fork names both, and anybody can
     await expectText(room, () => closeUpOn(ben, Rounds), /of height 1\].*Ben decided empty/);
     healLinks(ana);
     expect(await expectFork(room, [ana, ben], [cleo, dan])).toBe('height 1');
-    await expectOnScreens(room, [ana, ben], evidenceOn, ['T1: Cleo', 'T1: Dan']);
+    await expectOnScreens(room, [ana, ben], evidenceOn, ['E14: Cleo', 'E14: Dan']);
   }));
 
 test('[TMS17] three replicas commit under load, also when it is the turn of a closed tab', () =>

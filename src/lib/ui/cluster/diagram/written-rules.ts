@@ -10,7 +10,7 @@ export interface WrittenRule {
 }
 
 /** A row of a table of rules. A rule that is not built has a dash before its id, and does not match. */
-const row = /^\| (?:✓ )?([A-Z]+-?\d+) \| (.*?) \| (.*?) ?\|/gm;
+const row = /^\| (?:✓ )?([A-Z]+\d+) \| (.*?) \| (.*?) ?\|/gm;
 
 /** A later table may name a rule again, to say what checks it. The first row counts. */
 function rulesIn(readme: string): WrittenRule[] {

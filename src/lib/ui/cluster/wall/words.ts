@@ -24,7 +24,7 @@ export const knownSentences = (text: string, knows: Knows): string =>
 
 /** The sentence of an event without the numbers of lies and evidence in the catalogue: `(PB1, PB5)`. */
 export const plainHeadline = (text: string): string =>
-  text.replaceAll(/ \((?:[A-Z]{1,4}-?\d+[a-z]?(?:, )?)+\)/g, '');
+  text.replaceAll(/ \((?:[A-Z]{1,4}\d+[a-z]?(?:, )?)+\)/g, '');
 
 export interface WallState {
   /** Empty for a seat that simply runs. */

@@ -157,7 +157,7 @@ const readsOldest = [
   /of (?<c>[\w.#]+?)(\.keys\(\))?\)\s+(\{\s+)?(if \(\k<c>\.size|\k<c>\.delete\(\w+\);\s+break)/g,
 ];
 
-/** Code that gets the oldest entry of a collection, and within a few lines asks for its size and deletes from it. */
+/** Code that gets the oldest entry of a collection, and within a few lines compares its size and deletes from it. */
 export function evictionFindings({ path, text }: Source): string[] {
   if (path.startsWith('tests/') || mayEvictByHand.includes(path)) return [];
   const lines = text.split('\n');
@@ -166,7 +166,8 @@ export function evictionFindings({ path, text }: Source): string[] {
     .flatMap(({ index, groups }) => {
       const line = text.slice(0, index).split('\n').length;
       const near = lines.slice(Math.max(0, line - 3), line + 3).join('\n');
-      const evicts = ['size', 'delete('].every((use) => near.includes(`${groups?.c}.${use}`));
+      const has = (use: string): boolean => near.includes(`${groups?.c}.${use}`);
+      const evicts = (has('size >') || has('size <')) && has('delete(');
       return evicts ? [`${path}:${line} use BoundedMap or evictOldest (bounded-map.ts)`] : [];
     });
 }

@@ -28,7 +28,7 @@ export const logLimits = {
   stackCharactersMax: 2_000,
 } as const;
 
-/** Controls (C0, C1), format characters (bidi), line breaks and broken pairs: a terminal obeys them. */
+/** Control characters, format characters (bidi), line breaks and broken pairs: a terminal obeys them. */
 const unprintable = /[\p{C}\p{Zl}\p{Zp}]/gu;
 
 const printable = (text: string, charactersMax: number): string =>

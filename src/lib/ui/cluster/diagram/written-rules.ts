@@ -12,14 +12,12 @@ export interface WrittenRule {
 /** A row of a table of rules. A rule that is not built has a dash before its id, and does not match. */
 const row = /^\| (?:✓ )?([A-Z]+\d+) \| (.*?) \| (.*?) ?\|/gm;
 
-/** A later table may name a rule again, to say what checks it. The first row counts. */
 function rulesIn(readme: string): WrittenRule[] {
-  const rows = [...readme.matchAll(row)].map(([, id = '', text = '', where = '']) => ({
+  return [...readme.matchAll(row)].map(([, id = '', text = '', where = '']) => ({
     id,
     text: text.replace(/\*\*|[`\\]/g, '').replace(/\*(\w[^*]*\w)\*/g, '“$1”'),
     code: /^`(\w+)`/.exec(where)?.[1] ?? '',
   }));
-  return rows.filter((rule) => rule === rows.find(({ id }) => id === rule.id));
 }
 
 /** The text of a rule such as `R4`; empty if no README has it. */

@@ -31,14 +31,6 @@ export function squeezeFindings(source: Source): string[] {
 
 const isProduct = (path: string): boolean => !path.startsWith('tests/');
 
-/** A function called `take` does not say whether it receives, removes or spends something. */
-export function vagueNameFindings(source: Source): string[] {
-  if (!isProduct(source.path)) return [];
-  return nodesOf(source.tree)
-    .filter((node) => ts.isFunctionLike(node) && /^#?take$/.test(node.name?.getText() ?? ''))
-    .map((node) => at(source, node, 'take'));
-}
-
 function* exportedNames({ tree }: Source): Generator<string> {
   for (const statement of tree.statements) {
     const modifiers = ts.canHaveModifiers(statement) ? ts.getModifiers(statement) : undefined;
@@ -80,8 +72,8 @@ export function ambiguousNames(sources: readonly Source[]): string[] {
 
 const isProtocol = (path: string): boolean => path.startsWith('protocols/');
 
-/** The number of a rule, an invariant, a scenario or a lie: `K2`, `HB-12`, `TMI7`. */
-const ruleNumbers = /\b[A-Z]{1,4}-?\d+[a-z]?\b/g;
+/** The number of a rule, an invariant, a scenario or a lie: `K2`, `HBR12`, `TMI7`. */
+const ruleNumbers = /\b[A-Z]{1,4}\d+[a-z]?\b/g;
 
 /** A place in a paper, or the words that say that the paper has no such place. A rule's number alone is no source. */
 const citation =

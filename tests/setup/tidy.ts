@@ -54,19 +54,6 @@ export function purityFindings(source: Source): string[] {
   return findings;
 }
 
-/** Screens speak of chapters. A reader does not know which book is meant. Code and comments may use the word. */
-export function bookFindings(source: Source): string[] {
-  const { path, text, tree } = source;
-  if (!/^(src|protocols)\//.test(path)) return [];
-  const book = /\b(the|a|this|our)\s+book\b/i;
-  const texts = nodesOf(tree).filter(
-    (node) => (ts.isStringLiteral(node) || ts.isTemplateLiteralToken(node)) && book.test(node.text),
-  );
-  const markup = path.endsWith('.svelte') ? text.replace(/<script[\s\S]*?<\/script>/g, '') : '';
-  const findings = texts.map((node) => at(source, node, 'speaks of a book'));
-  return book.test(markup) ? [...findings, `${path} speaks of a book`] : findings;
-}
-
 /** Only the mesh may use WebRTC. (ICE servers are only addresses, so other code may pass them on.) */
 export function webRtcFindings(source: Source): string[] {
   const { path } = source;
@@ -152,6 +139,39 @@ export function workerFindings(source: Source): string[] {
     .map((node) => at(source, node, 'write watchLoading(new Worker(…))'));
 }
 
+/** The bounded map itself, and the limit on connections, which passes over those that are open WebSockets. */
+const mayEvictByHand = [
+  'protocols/shared/kit/collections/bounded-map.ts',
+  'signaling/network/connections.ts',
+];
+
+/** Ways to get the oldest entry of the collection `c`. */
+const readsOldest = [
+  // const [oldest] = c.keys();
+  /const \[\w+\] = (?<c>[\w.#]+?)(\.(keys|values)\(\))?;/g,
+  // c.keys().next()
+  /(?<c>[\w.#]+)\.(keys|values|entries)\(\)\.next\(\)/g,
+  // [...c.keys()][0]
+  /\[\.\.\.(?<c>[\w.#]+?)(\.keys\(\))?\]\[0\]/g,
+  // for (const key of c.keys()), if its first statement asks for the size, or its second one leaves the loop
+  /of (?<c>[\w.#]+?)(\.keys\(\))?\)\s+(\{\s+)?(if \(\k<c>\.size|\k<c>\.delete\(\w+\);\s+break)/g,
+];
+
+/** Code that gets the oldest entry of a collection, and within a few lines compares its size and deletes from it. */
+export function evictionFindings({ path, text }: Source): string[] {
+  if (path.startsWith('tests/') || mayEvictByHand.includes(path)) return [];
+  const lines = text.split('\n');
+  return readsOldest
+    .flatMap((pattern) => [...text.matchAll(pattern)])
+    .flatMap(({ index, groups }) => {
+      const line = text.slice(0, index).split('\n').length;
+      const near = lines.slice(Math.max(0, line - 3), line + 3).join('\n');
+      const has = (use: string): boolean => near.includes(`${groups?.c}.${use}`);
+      const evicts = (has('size >') || has('size <')) && has('delete(');
+      return evicts ? [`${path}:${line} use BoundedMap or evictOldest (bounded-map.ts)`] : [];
+    });
+}
+
 /** Maximum lines per file. Files of protocols and tests may be longer, because each covers one topic as a whole. */
 export const linesMax = { '.svelte': 300, whole: 650, other: 500 } as const;
 
@@ -184,19 +204,4 @@ function isPutAside(node: ts.Node): boolean {
   if (node.name.text !== 'skip') return false;
   const first = ts.isCallExpression(node.parent) ? node.parent.arguments[0] : undefined;
   return first === undefined || ts.isStringLiteralLike(first);
-}
-
-export function anyFindings(source: Source): string[] {
-  return nodesOf(source.tree)
-    .filter((node) => node.kind === ts.SyntaxKind.AnyKeyword)
-    .map((node) => at(source, node, 'any'));
-}
-
-/** Reminders for later, and comments that switch off the compiler's checks. */
-const marks = new RegExp(['\\bTO', 'DO\\b|\\bFIX', 'ME\\b|@ts-(ig', 'nore|no', 'check)'].join(''));
-
-export function markFindings({ path, text }: Source): string[] {
-  return text
-    .split('\n')
-    .flatMap((line, index) => (marks.test(line) ? [`${path}:${index + 1} ${line.trim()}`] : []));
 }

@@ -7,7 +7,6 @@ import { embedPlugin } from './src/lib/app/embed/vite-plugin.ts';
 import { expandMedia } from './src/lib/ui/base/kit/styles/media.ts';
 import { translationPlugin } from './src/lib/ui/base/translation/vite-plugin.ts';
 import { apiPlugin } from './src/lib/runtime/sandbox/vite-plugin.ts';
-import { withoutReasonsPlugin } from './src/lib/runtime/tab/vite-plugin.ts';
 import { buildTarget } from './src/lib/runtime/version/browsers.mjs';
 import { onDemandPlugins } from './src/lib/runtime/version/vite-plugin.ts';
 import { signalingPlugin } from './signaling/vite-plugin.ts';
@@ -60,7 +59,7 @@ export default defineConfig({
   },
   worker: {
     format: 'es',
-    plugins: () => [onDemand.worker, withoutReasonsPlugin()],
+    plugins: () => [onDemand.worker],
     // Workers share modules, and one worker needs at once what another loads on demand.
     rolldownOptions: { checks: { ...checks, ineffectiveDynamicImport: false } },
   },

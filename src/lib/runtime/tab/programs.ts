@@ -2,19 +2,17 @@
 import client from './client/client.worker.ts?worker&url';
 import replica from './replica/replica.worker.ts?worker&url';
 
-/** Puts them into the browser's cache for the workers. */
+/**
+ * Puts them into the browser's cache for the workers. The build makes one file of all that a worker needs to start;
+ * `tests/e2e/network/server.spec.ts` fails if it makes more.
+ */
 export function fetchPrograms(): void {
-  const fetched = new Set<string>();
   // If this fails, the replica itself reports that its program failed to load.
-  for (const url of [client, replica]) void fetchModule(url, fetched).catch(() => undefined);
+  for (const url of [client, replica]) void download(url).catch(() => undefined);
 }
 
-/** Fetches a module and, as the build splits programs into files, those that it imports by relative paths. */
-async function fetchModule(url: string, fetched: Set<string>): Promise<void> {
-  if (fetched.has(url)) return;
-  fetched.add(url);
+/** A browser may stop a download whose body nobody reads. */
+async function download(url: string): Promise<void> {
   const response = await fetch(url);
-  const imports = (await response.text()).matchAll(/\bfrom\s*["'](\.[^"']+)["']/g);
-  for (const [, path] of imports)
-    await fetchModule(new URL(path ?? '', response.url).href, fetched);
+  await response.arrayBuffer();
 }

@@ -1,5 +1,5 @@
 /** Compares certificates of Ed25519 signatures with BLS aggregates, in Node. */
-import { certificateCosts } from '#runtime/host/crypto/certificate-costs.ts';
+import { certificateCosts } from './certificate-costs.ts';
 
 const ms = (value: number): string => value.toFixed(2);
 

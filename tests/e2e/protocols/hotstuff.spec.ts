@@ -51,7 +51,7 @@ test('[C5] [C6] the blocks of the tree are reached by keyboard, and fit a phone'
   expect(Math.min(...heights)).toBeGreaterThanOrEqual(44);
 });
 
-test('a person and three bots commit with certificates that are BLS aggregates, and the page measures both forms', async ({
+test('a person and three bots commit with certificates that are BLS aggregates, and the page shows both forms', async ({
   context,
 }) => {
   const room = await openLobby(context, 1, { protocol: 'hotstuff' });
@@ -62,8 +62,8 @@ test('a person and three bots commit with certificates that are BLS aggregates, 
   await write(page, 'first', 'signed together');
   await press(page.getByText('Certificates: aggregates of 3 shares'));
   const form = (name: string) => page.getByRole('row', { name: new RegExp(`^${name}`) });
-  await expect(form('List')).toHaveText(/3 by Ed25519\s*193\s*[\d.]+ ms/);
-  await expect(form('Aggregate, here')).toHaveText(/of 3 shares\s*49\s*[\d.]+ ms/);
+  await expect(form('List')).toHaveText(/3 by Ed25519\s*193$/);
+  await expect(form('Aggregate, here')).toHaveText(/of 3 shares\s*49$/);
   await expect(page.getByText('could name nobody')).toBeVisible();
   expect(await convicted(page)).toEqual([]);
 });

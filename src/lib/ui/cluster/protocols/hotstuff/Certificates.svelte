@@ -1,9 +1,7 @@
 <script lang="ts">
-  import type { CertificateCosts } from '#runtime/host/crypto/certificate-costs.ts';
-  import { measureCertificates } from '#runtime/tab/certificate-costs.ts';
-  import { bytesText, certificatesTitle, evidenceTexts, formRows } from './certificate-words.ts';
+  import { certificatesTitle, evidenceTexts, formRows } from './certificate-words.ts';
 
-  /** Both forms of a certificate, measured on this device when opened, and what forensics can prove with them. */
+  /** Both forms of a certificate: their sizes, and what forensics can prove with them. */
   interface Props {
     /** Voters. */
     readonly n: number;
@@ -11,56 +9,32 @@
     readonly aggregate: boolean;
   }
   const { n, quorum, aggregate }: Props = $props();
-
-  let open = $state(false);
-  let costs = $state.raw<CertificateCosts | null>(null);
-  let failed = $state(false);
-
-  /** The room is redrawn all the time, but only another size needs a new measurement. */
-  const size = $derived(n);
-
-  $effect(() => {
-    if (!open) return;
-    let isCurrent = true;
-    costs = null;
-    failed = false;
-    measureCertificates(size).then(
-      (measured) => isCurrent && (costs = measured),
-      () => isCurrent && (failed = true),
-    );
-    return () => (isCurrent = false);
-  });
 </script>
 
-<details bind:open>
+<details>
   <summary>{certificatesTitle(quorum, aggregate)}</summary>
-  {#if costs}
-    <table class="small number ruled">
-      <thead>
-        <tr>
-          <th scope="col">Form</th>
-          <th scope="col">Signatures</th>
-          <th scope="col" class="right">Bytes</th>
-          <th scope="col" class="right">To check</th>
+  <table class="small number ruled">
+    <thead>
+      <tr>
+        <th scope="col">Form</th>
+        <th scope="col">Signatures</th>
+        <th scope="col" class="right">Bytes</th>
+      </tr>
+    </thead>
+    <tbody>
+      {#each formRows(n, quorum, aggregate) as { form, signatures, bytes, chosen } (form)}
+        <tr class:chosen>
+          <th scope="row">{form}{chosen ? ', here' : ''}</th>
+          <td>{signatures}</td>
+          <td class="right">{bytes}</td>
         </tr>
-      </thead>
-      <tbody>
-        {#each formRows(costs, aggregate) as { form, signatures, bytes, check, chosen } (form)}
-          <tr class:chosen>
-            <th scope="row">{form}{chosen ? ', here' : ''}</th>
-            <td>{signatures}</td>
-            <td class="right">{bytes}</td>
-            <td class="right">{check}</td>
-          </tr>
-        {/each}
-      </tbody>
-    </table>
-    <p class="soft">{bytesText(costs)}</p>
-  {:else}
-    <p class="soft" role="status">
-      {failed ? 'They could not be measured here.' : 'Measuring both forms on this device …'}
-    </p>
-  {/if}
+      {/each}
+    </tbody>
+  </table>
+  <p class="soft">
+    The bytes are the signatures and a bitmap of the signers. An aggregate is smaller, but a BLS
+    signature takes much longer to check than an Ed25519 signature.
+  </p>
   {#each evidenceTexts(n) as text (text)}
     <p>{text}</p>
   {/each}

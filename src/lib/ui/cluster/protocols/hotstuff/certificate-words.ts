@@ -1,16 +1,17 @@
 /** What a screen says about the two forms of a certificate. */
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
-import type { CertificateCost, CertificateCosts } from '#runtime/host/crypto/certificate-costs.ts';
 
 export interface FormRow {
   readonly form: string;
   readonly signatures: string;
-  /** `193`. */
+  /** `1,348`. */
   readonly bytes: string;
-  /** `0.39 ms`. */
-  readonly check: string;
   readonly chosen: boolean;
 }
+
+const ed25519SignatureBytes = 64;
+/** A compressed point of G1. */
+const blsSignatureBytes = 48;
 
 /** `Certificates: lists of 3 signatures`. */
 export function certificatesTitle(quorum: number, isAggregate: boolean): string {
@@ -19,30 +20,23 @@ export function certificatesTitle(quorum: number, isAggregate: boolean): string 
     : `Certificates: lists of ${quorum} signatures`;
 }
 
-/** Both forms, with their measurements. */
-export function formRows(costs: CertificateCosts, isAggregate: boolean): readonly FormRow[] {
-  const { quorum, list, aggregate } = costs;
+/** Both forms of a certificate by `quorum` of `n` voters. A size counts the signatures, and one bit for each voter. */
+export function formRows(n: number, quorum: number, isAggregate: boolean): readonly FormRow[] {
+  const bitmapBytes = Math.ceil(n / 8);
   return [
-    rowOf('List', `${quorum} by Ed25519`, list, !isAggregate),
-    rowOf('Aggregate', `1 by BLS, of ${quorum} shares`, aggregate, isAggregate),
+    {
+      form: 'List',
+      signatures: `${quorum} by Ed25519`,
+      bytes: countText(quorum * ed25519SignatureBytes + bitmapBytes),
+      chosen: !isAggregate,
+    },
+    {
+      form: 'Aggregate',
+      signatures: `1 by BLS, of ${quorum} shares`,
+      bytes: countText(blsSignatureBytes + bitmapBytes),
+      chosen: isAggregate,
+    },
   ];
-}
-
-function rowOf(
-  form: string,
-  signatures: string,
-  { bytes, checkMs }: CertificateCost,
-  chosen: boolean,
-): FormRow {
-  return { form, signatures, bytes: countText(bytes), check: `${msText(checkMs)} ms`, chosen };
-}
-
-/** What the bytes contain, and how many they are as JSON. */
-export function bytesText({ list, aggregate }: CertificateCosts): string {
-  return (
-    'Medians, just measured on this device. The bytes are the signatures and a bitmap of the signers; ' +
-    `as JSON, before compression, the votes take ${countText(list.jsonBytes)} and ${countText(aggregate.jsonBytes)}.`
-  );
 }
 
 /** What forensics can prove with either form, and with an anonymous one. */
@@ -56,10 +50,4 @@ export function evidenceTexts(n: number): readonly string[] {
 
 function countText(count: number): string {
   return count.toLocaleString('en');
-}
-
-/** At least two significant digits below 10 ms. */
-function msText(ms: number): string {
-  if (ms < 1) return ms.toFixed(2);
-  return ms < 10 ? ms.toFixed(1) : String(Math.round(ms));
 }

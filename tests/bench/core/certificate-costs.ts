@@ -3,17 +3,19 @@ import { ed25519 } from '@noble/curves/ed25519.js';
 import { bytesToHex, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import { memberIdOf } from '#protocols/shared/contract/keys.ts';
 import { byzantineQuorum } from '#protocols/shared/contract/quorum.ts';
+import type { Aggregate } from '#protocols/shared/kit/signatures/aggregate.ts';
 import {
   shareText,
   signedText,
   type Signed,
   type SigningDomain,
 } from '#protocols/shared/kit/signatures/signed.ts';
-import { putTogether } from './aggregating.ts';
-import { BlsScheme, shareHolder } from './bls.ts';
-import { createSign, createVerify } from './ed25519.ts';
+import { putTogether } from '#runtime/host/crypto/aggregating.ts';
+import { BlsScheme, shareHolder } from '#runtime/host/crypto/bls.ts';
+import { createSign, createVerify } from '#runtime/host/crypto/ed25519.ts';
+import { present } from '../../setup/present.ts';
 
-export interface CertificateCost {
+interface CertificateCost {
   /** Size of its signatures and of the bitmap of signers. */
   readonly bytes: number;
   /** Size of its votes as JSON, before compression. */
@@ -22,8 +24,7 @@ export interface CertificateCost {
   readonly checkMs: number;
 }
 
-export interface CertificateCosts {
-  readonly n: number;
+interface CertificateCosts {
   readonly quorum: number;
   readonly list: CertificateCost;
   readonly aggregate: CertificateCost;
@@ -32,7 +33,7 @@ export interface CertificateCosts {
   readonly bisectionMs: number;
 }
 
-export interface CostOptions {
+interface CostOptions {
   /** Measurements of each, at least 1, after one warm-up. */
   readonly times: number;
   /** `null`: noble alone. */
@@ -63,7 +64,7 @@ export async function certificateCosts(n: number, options: CostOptions): Promise
     Array.from({ length: quorum }, (_, i) => signerOf(i, options.subtle)),
   );
   const list = await costOfList(signers, bitmapBytes, options);
-  return { n, quorum, list, ...(await costsOfAggregate(signers, bitmapBytes, options)) };
+  return { quorum, list, ...(await costsOfAggregate(signers, bitmapBytes, options)) };
 }
 
 type VotingSigner = Awaited<ReturnType<typeof signerOf>>;
@@ -99,7 +100,9 @@ async function costOfList(
   const checkMs = await median(lists, async (votes) => {
     hold((await Promise.all(votes.map(isGood))).every(Boolean));
   });
-  return { bytes: 64 * signers.length + bitmapBytes, jsonBytes: jsonBytes(lists[0]), checkMs };
+  const votes = present(lists[0]);
+  const bytes = hexToBytes(votes.map(({ signature }) => signature).join('')).length + bitmapBytes;
+  return { bytes, jsonBytes: jsonBytes(votes), checkMs };
 }
 
 async function costsOfAggregate(
@@ -112,15 +115,13 @@ async function costsOfAggregate(
   const scheme = new BlsScheme(domain, ids, keys);
   const other = new BlsScheme(domain, ids, keys);
   const shared = Array.from({ length: times + 1 }, (_, i) => sharesIn(i + 2, signers));
-  const aggregates: unknown[] = [];
+  const aggregates: Aggregate[] = [];
   const togetherMs = await median(shared, (shares) => {
     const answer = putTogether(scheme, shares);
     hold(answer.type === 'aggregate');
     if (answer.type === 'aggregate') aggregates.push(answer.aggregate);
   });
-  const checkMs = await median(aggregates, (aggregate) =>
-    hold(other.isGood(aggregate as Parameters<typeof other.isGood>[0])),
-  );
+  const checkMs = await median(aggregates, (aggregate) => hold(other.isGood(aggregate)));
   // One of them is of another view.
   const broken = shared.map((shares, i) => {
     const { share = '' } = shared[(i + 1) % shared.length]?.[0] ?? {};
@@ -129,8 +130,9 @@ async function costsOfAggregate(
   const bisectionMs = await median(broken, (shares) =>
     hold(putTogether(scheme, shares).type === 'falseShares'),
   );
-  const aggregate = { bytes: 48 + bitmapBytes, jsonBytes: jsonBytes(aggregates[0]), checkMs };
-  return { aggregate, togetherMs, bisectionMs };
+  const first = present(aggregates[0]);
+  const bytes = hexToBytes(first.aggregate).length + bitmapBytes;
+  return { aggregate: { bytes, jsonBytes: jsonBytes(first), checkMs }, togetherMs, bisectionMs };
 }
 
 function sharesIn(view: number, signers: readonly VotingSigner[]): Signed[] {

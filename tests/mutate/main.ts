@@ -15,7 +15,8 @@ const usage = `Usage: npm run mutate -- [options]
 Changes the honest code with Stryker's mutators, and prints the changes that no test notices.
 Ends with status 1 if the tests kill less than ${percentMin} % in one of the folders.
 
-  --protocol vr,log   protocols, or folders of protocols/ (default: all protocols and shared layers)
+  --protocol vr,shared/log
+                      protocols, or folders of protocols/ (default: all protocols and shared layers)
   --count 100         changes for each folder, drawn from all possible ones with equal chances
   --seed N            the seed of the draw (default: a new one)
   --files a.ts,b.ts:10-40
@@ -122,7 +123,7 @@ async function main(args: readonly string[]): Promise<number> {
     remember(`survivors/${subject.name}`, keys);
     for (const verdict of verdicts) if (verdict.outcome !== 'killed') console.log(lineOf(verdict));
     const { percent, text } = scoreOf(verdicts);
-    rows.push(`${subject.name.padEnd(14)} ${text}; ${Math.round(cpuMs / 1e3)} s of processor time`);
+    rows.push(`${subject.name.padEnd(20)} ${text}; ${Math.round(cpuMs / 1e3)} s of processor time`);
     if (subjects.length > 1) console.log(`  ${text}`);
     if (percent < percentMin) status = 1;
   }

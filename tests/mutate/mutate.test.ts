@@ -50,7 +50,7 @@ test('the seed decides which changes are drawn', () => {
 test('every protocol has a row, with tests of its own and without its code for testing', async () => {
   const subjects = await allSubjects();
   const covered = new Set(
-    subjects.filter(({ name }) => name !== 'client').flatMap(({ protocols }) => protocols),
+    subjects.filter(({ name }) => name !== 'shared/client').flatMap(({ protocols }) => protocols),
   );
   expect(protocolNames.filter((name) => !covered.has(name))).toEqual(['small']);
   const raft = subjects.find(({ name }) => name === 'raft');
@@ -58,4 +58,13 @@ test('every protocol has a row, with tests of its own and without its code for t
   expect(present(raft).files).not.toContain('protocols/raft/testing/bugs.ts');
   expect(raft?.ownTests).toContain('tests/protocols/raft/election.test.ts');
   expect(raft?.otherTests).toContain('tests/protocols/conformance.test.ts');
+});
+
+test('every folder has code and tests of its own, and a layer runs under the protocols that import it', async () => {
+  const subjects = await allSubjects();
+  const empty = subjects.filter(({ files, ownTests }) => !files.length || !ownTests.length);
+  expect(empty.map(({ name }) => name)).toEqual([]);
+  const log = present(subjects.find(({ name }) => name === 'shared/log'));
+  expect(log.protocols).toContain('raft');
+  expect(log.protocols).not.toContain('pbft');
 });

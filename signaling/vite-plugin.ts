@@ -1,11 +1,11 @@
-/** The signaling server inside Vite's dev and preview servers, so that `npm run dev` needs no other process. */
+/** The signaling server inside Vite's dev server, so that `npm run dev` needs no other process. */
 import { Server } from 'node:http';
-import type { Plugin, PreviewServer, ViteDevServer } from 'vite';
+import type { Plugin, ViteDevServer } from 'vite';
 import { createSignaling } from './server/server.ts';
 import { addressesPath, answerJson } from './network/site.ts';
 
 /** Only upgrades for `/signal` are taken: Vite's hot reload keeps its own. */
-function mount(vite: ViteDevServer | PreviewServer): void {
+function mount(vite: ViteDevServer): void {
   const server = vite.httpServer;
   if (!(server instanceof Server)) return;
   const signaling = createSignaling({ server, otherUpgrades: 'leave' });
@@ -16,5 +16,5 @@ function mount(vite: ViteDevServer | PreviewServer): void {
 }
 
 export function signalingPlugin(): Plugin {
-  return { name: 'synod-signaling', configureServer: mount, configurePreviewServer: mount };
+  return { name: 'synod-signaling', configureServer: mount };
 }

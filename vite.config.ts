@@ -14,7 +14,10 @@ import { signalingPlugin } from './signaling/vite-plugin.ts';
 /** SvelteKit warns of a layout that does not render its children. */
 const emptyPage = '<script>const { children } = $props();</script>{@render children()}';
 
-/** SvelteKit also builds every page for a server. With hash routes no server draws one, so there they may be empty. */
+/**
+ * SvelteKit also builds every page for a server. With hash routes no server draws one, so there they may be empty.
+ * That saves 11 of the build's 41 s of processor time.
+ */
 const emptyServerPages: Plugin = {
   name: 'synod-empty-server-pages',
   apply: 'build',

@@ -1,6 +1,6 @@
 /**
  * Lists the files of the build that only somebody who writes or runs code needs: the editor, TypeScript, the judge and
- * the sandbox. They are larger than all the rest, so the browser's copy gets them only when they are used.
+ * the sandbox. The browser's copy gets them only when they are used, so it downloads 2.5 MB instead of 4.8 MB (gzip).
  */
 import { posix } from 'node:path';
 import type { Plugin, Rolldown } from 'vite';

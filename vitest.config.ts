@@ -53,15 +53,8 @@ export default defineConfig({
             '--import=./tests/setup/svelte-loader.mjs',
             // Adds the protocols that only tests have.
             '--conditions=synod-tests',
-            // Simulations create many short-lived objects.
-            '--min-semi-space-size=32',
-            '--max-semi-space-size=32',
-            // Every processor has a worker, so more threads only add work. A large heap is swept less often.
-            '--single-threaded-gc',
-            '--initial-old-space-size=1024',
-            // Later files need the same code again.
-            '--no-flush-bytecode',
-            // Six protocols run through the same code, so V8 compiles it again and again. Less inlining makes that cheaper.
+            // Many protocols run through the same code, so V8 compiles it again and again. Less inlining saved 12 % of the
+            // processor time of six test files (Node 20).
             '--max-inlined-bytecode-size-cumulative=150',
           ],
         },

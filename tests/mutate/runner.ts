@@ -10,8 +10,6 @@ const execArgv = [
   '--no-warnings',
   '--max-old-space-size=2048',
   // As in vitest.config.ts.
-  '--min-semi-space-size=32',
-  '--max-semi-space-size=32',
   '--max-inlined-bytecode-size-cumulative=150',
 ];
 

@@ -97,7 +97,7 @@ jobs:
       - uses: actions/setup-node@v4
         with:
           node-version: 22
-      - run: npm run rooms -- --count 1000
+      - run: npm run lab -- fuzz-rooms --count 1000
 
   publish:
     if: github.event_name == 'push'

@@ -1,34 +1,27 @@
-/** `npm run bugs`: searches for each planted bug. */
-import { bugsArguments } from './simulation/arguments.ts';
+/** `npm run synod -- bugs`: searches for each planted bug. */
+import { bugsToPlant, type BugsOptions } from './simulation/arguments.ts';
 import type { Finder } from '#runtime/simulator/bug-lab.ts';
 import type { Hunted } from './simulation/bugs-job.ts';
-import { runCommand } from './command.ts';
+import { printLines, showProgress } from './command.ts';
 import { workOver } from './simulation/jobs.ts';
 import { shortIds } from '#runtime/simulator/story.ts';
 
-const usage = `Usage: npm run bugs -- [options]
-
-Plants each classic bug, and prints whether random faults found it, or only what was written for it.
-
-  --protocol raft,vr  only the bugs of these protocols; by default, those of all
-  --only A,B          only these bugs, of one protocol
-  --events 1000000    how many events the random faults get for each bug
-  --seed 1            the first seed
-  --jobs 2            number of processes
-  --json              one JSON list instead of a table`;
-
 const worker = new URL('./simulation/bugs-job.ts', import.meta.url);
 
-async function main(args: readonly string[]): Promise<number> {
-  const { planted, eventsMax, jobs, json } = await bugsArguments(args);
+/** Resolves to the exit status. */
+export async function runBugs(options: BugsOptions): Promise<number> {
+  const { events, jobs, json } = options;
+  const places = (await bugsToPlant(options)).map((_, place) => ({ place }));
   const hunts: Hunted[] = [];
-  const places = planted.map((_, place) => ({ place }));
-  await workOver({ jobs, worker, args }, places.values(), (hunted: Hunted) => {
+  const showCount = (): void => showProgress(`${hunts.length} of ${places.length} bugs`);
+  showCount();
+  await workOver({ jobs, worker, config: options }, places.values(), (hunted: Hunted) => {
     hunts.push(hunted);
-    if (!json) console.log(lineOf(hunted));
+    showCount();
+    if (!json) printLines(lineOf(hunted));
   });
   hunts.sort((a, b) => a.place - b.place);
-  console.log(json ? JSON.stringify(hunts) : summaryOf(hunts, eventsMax));
+  printLines(json ? JSON.stringify(hunts) : summaryOf(hunts, events));
   return hunts.some(({ found }) => found === null) ? 1 : 0;
 }
 
@@ -56,5 +49,3 @@ function summaryOf(hunts: readonly Hunted[], eventsMax: number): string {
     listed('survived', foundBy(undefined)),
   ].join('\n');
 }
-
-await runCommand(usage, main);

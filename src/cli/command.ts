@@ -4,7 +4,7 @@ import { Worker } from 'node:worker_threads';
 import { mebibytes, OverBudget } from '#runtime/budget/limits.ts';
 import type { FromThread, Thread } from '#runtime/budget/supervisor.ts';
 import type { Now } from '#runtime/budget/time.ts';
-import { asksForHelp } from './setup/terminal.mjs';
+import { ProgressLine } from './progress.ts';
 
 /** The command line or its file is invalid; the message is a sentence that says why. */
 export class BadArguments extends Error {}
@@ -19,34 +19,29 @@ const escaped = (sign: string): string => `\\u${sign.charCodeAt(0).toString(16).
 /** Writes control characters as JSON does, so a line of JSON keeps its value. */
 export const printable = (line: string): string => line.replace(unprintable, escaped);
 
+const progress = new ProgressLine(process.stderr);
+
+/** Says on the standard error what long work does now. It is cheap enough to call a thousand times a second. */
+export const showProgress = (text: string): void => progress.update(printable(text));
+
+/** Shows which share of `what`, from 0 to 1, is done. */
+export const showPercent = (what: string, share: number): void =>
+  showProgress(`${what}: ${Math.floor(100 * share)} %`);
+
+export const endProgress = (): void => progress.end();
+
 /** Prints one line of the result. */
 export function print(line: string): void {
-  console.log(printable(line));
+  progress.interrupt(() => console.log(printable(line)));
 }
 
-/** Prints one line of progress, or an error. */
+/** Prints a text of our own that has several lines. A stranger's text goes to {@link print}, so that it cannot begin a line. */
+export const printLines = (text: string): void => text.split('\n').forEach(print);
+
+/** Prints one line on the standard error: an error, or a note that is no part of the result. */
 export function warn(line: string): void {
   const cut = line.length > errorCharactersMax ? `${line.slice(0, errorCharactersMax)}…` : line;
-  console.error(printable(cut));
-}
-
-/**
- * Runs a command with the arguments of this process, and sets the exit status that `main` returns. `--help` prints `usage`
- * instead. Invalid input, and input over its budget, print a sentence and give 2.
- */
-export async function runCommand(
-  usage: string,
-  main: (args: readonly string[]) => number | Promise<number>,
-): Promise<void> {
-  const args = process.argv.slice(2);
-  if (asksForHelp(args)) return console.log(usage);
-  try {
-    process.exitCode = await main(args);
-  } catch (error) {
-    if (!(error instanceof BadArguments || error instanceof OverBudget)) throw error;
-    warn(error.message);
-    process.exitCode = 2;
-  }
+  progress.interrupt(() => console.error(printable(cut)));
 }
 
 const pieceBytes = 1_048_576;
@@ -86,18 +81,6 @@ export const processorNow: Now = () => {
   }
   return lastReading.ms;
 };
-
-const progressEveryMs = 3_000;
-
-/** Creates a function that prints from time to time which share, from 0 to 1, is done. */
-export function progressPrinter(what: string): (share: number) => void {
-  let printedAt = performance.now();
-  return (share) => {
-    if (performance.now() - printedAt < progressEveryMs) return;
-    printedAt = performance.now();
-    warn(`${what}: ${Math.floor(100 * share)} %`);
-  };
-}
 
 /** Creates a function that starts a command's {@link Thread}. It runs the job that `module` exports as `name`. */
 export function threadsFor(module: URL, name: string) {

@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
-import { bugsArguments, simulateArguments } from '#cli/simulation/arguments.ts';
+import { bugsToPlant } from '#cli/simulation/arguments.ts';
 import { BadArguments } from '#cli/command.ts';
+import { parseSimulate } from './parse.ts';
 
 test('the defaults are sensible', async () => {
-  const { plan, harness, bug, checkers } = await simulateArguments([]);
+  const { plan, harness, bug, checkers } = await parseSimulate([]);
   expect(harness.protocol.name).toBe('raft');
   expect(plan).toEqual({
     mode: null,
@@ -20,14 +21,14 @@ test('the defaults are sensible', async () => {
 
 test('switches are those of the protocol, by name', async () => {
   const on = 'tentative-execution,read-only';
-  const told = await simulateArguments(['--protocol', 'pbft', '--nodes', '4', '--switches', on]);
+  const told = await parseSimulate(['--protocol', 'pbft', '--nodes', '4', '--switches', on]);
   expect(told.plan.switches).toEqual(on.split(','));
 });
 
 test('sizes are a list; seeds are a range or one number', async () => {
-  expect((await simulateArguments(['--nodes', '3,4,7'])).plan.nodes).toEqual([3, 4, 7]);
-  expect((await simulateArguments(['--seeds', '5..9'])).plan.seeds).toEqual([5, 9]);
-  expect((await simulateArguments(['--seeds', '24'])).plan.seeds).toEqual([24, 24]);
+  expect((await parseSimulate(['--nodes', '3,4,7'])).plan.nodes).toEqual([3, 4, 7]);
+  expect((await parseSimulate(['--seeds', '5..9'])).plan.seeds).toEqual([5, 9]);
+  expect((await parseSimulate(['--seeds', '24'])).plan.seeds).toEqual([24, 24]);
 });
 
 test.each([
@@ -44,14 +45,18 @@ test.each([
   [['--protocol', 'pbft', '--switches', 'speed'], '--switches'],
   [['--protocol', 'hotstuff', '--switches', 'reputation,steady-leaders'], 'exclude each other'],
   [['--nonsense'], 'nonsense'],
-  [['stray'], 'stray'],
+  [['stray'], 'too many arguments'],
+  [['--seeds', '1', '--seeds', '2'], '--seeds is given more than once'],
+  [['--save', ''], '--save is given no value'],
+  [['--seconds', '9'], '--seconds goes with --script'],
+  [['--script', 'a.json', '--events', '9'], /--script.*cannot be used with.*--events/],
 ])('%j is refused with a sentence', async (args, named) => {
-  await expect(simulateArguments(args)).rejects.toThrow(BadArguments);
-  await expect(simulateArguments(args)).rejects.toThrow(named);
+  await expect(parseSimulate(args)).rejects.toThrow(BadArguments);
+  await expect(parseSimulate(args)).rejects.toThrow(named);
 });
 
 test('the bug lab takes one bug or all', async () => {
-  expect((await bugsArguments(['--only', 'log-not-compared'])).planted).toHaveLength(1);
-  expect((await bugsArguments([])).planted.length).toBeGreaterThanOrEqual(196);
-  await expect(bugsArguments(['--only', 'x'])).rejects.toThrow(BadArguments);
+  expect(await bugsToPlant({ only: ['log-not-compared'] })).toHaveLength(1);
+  expect((await bugsToPlant({})).length).toBeGreaterThanOrEqual(196);
+  await expect(bugsToPlant({ only: ['x'] })).rejects.toThrow(BadArguments);
 });

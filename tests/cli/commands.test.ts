@@ -16,9 +16,9 @@ const folder = mkdtempSync(join(tmpdir(), 'budget-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 const entries = {
-  replay: ['src/cli/replay.ts'],
-  verify: ['src/cli/verify.ts'],
-  simulate: ['src/cli/simulate.ts', '--script'],
+  replay: ['replay'],
+  verify: ['verify'],
+  simulate: ['simulate', '--script'],
 };
 
 function command(name: keyof typeof entries, content: string | Uint8Array, ...more: string[]) {
@@ -30,7 +30,7 @@ function command(name: keyof typeof entries, content: string | Uint8Array, ...mo
     '--import',
     '@oxc-node/core/register',
   ];
-  const args = [...node, ...entries[name], file, ...more];
+  const args = [...node, 'src/cli/synod.ts', ...entries[name], file, ...more];
   const { stdout, stderr, status } = spawnSync(process.execPath, args, { encoding: 'utf8' });
   const lines = `${stdout}${stderr}`.split('\n').filter((line) => line && !line.endsWith(' %'));
   return { lines, status };

@@ -1,6 +1,6 @@
 /** A campaign has the same results in one and in several processes. */
 import { expect, test } from 'vitest';
-import { simulateArguments } from '#cli/simulation/arguments.ts';
+import { simulateArguments, type SimulateOptions } from '#cli/simulation/arguments.ts';
 import { campaign } from '#runtime/simulator/campaign.ts';
 import { campaignOver, workOver } from '#cli/simulation/jobs.ts';
 import { present } from '../setup/present.ts';
@@ -8,12 +8,18 @@ import { isFullSize } from '../setup/size.ts';
 
 if (isFullSize) {
   test('two processes that share the seeds give the same sums and failures as one', async () => {
-    const args = ['--protocol', 'raft', '--nodes', '3', '--seeds', '1..21', '--events', '1000'];
-    args.push('--mode', 'safety', '--bug', 'votes-twice-in-a-term');
-    const { harness, bug, plan } = await simulateArguments(args);
+    const options: SimulateOptions = {
+      nodes: [3],
+      seeds: [1, 21],
+      events: 1_000,
+      mode: 'safety',
+      bug: 'votes-twice-in-a-term',
+      jobs: 2,
+    };
+    const { harness, bug, plan } = await simulateArguments(options);
     const alone = campaign({ harness, bug }, plan, () => undefined);
     const heard: number[] = [];
-    const { summaries, cpu } = await campaignOver(2, args, plan, ({ runs }) => heard.push(runs));
+    const { summaries, cpu } = await campaignOver(options, plan, ({ runs }) => heard.push(runs));
     expect(summaries).toEqual(alone);
     expect(summaries.map(({ runs }) => runs)).toEqual([21]);
     expect(present(summaries[0]).failures).not.toEqual([]);
@@ -22,15 +28,16 @@ if (isFullSize) {
   });
 
   test('if a process dies, the campaign ends with an error', async () => {
-    const { plan } = await simulateArguments(['--seeds', '1..2']);
-    await expect(campaignOver(1, ['--nodes', '99'], plan, () => undefined)).rejects.toThrow(
+    const options: SimulateOptions = { seeds: [1, 2], events: 1_000, jobs: 1 };
+    const { plan } = await simulateArguments(options);
+    await expect(campaignOver({ ...options, nodes: [99] }, plan, () => undefined)).rejects.toThrow(
       'a process of the campaign ended with 1',
     );
   });
 }
 
 test('a process answers each portion once, and its death ends the work', async () => {
-  const workforce = { jobs: 1, worker: new URL('./doubling-job.ts', import.meta.url), args: [] };
+  const workforce = { jobs: 1, worker: new URL('./doubling-job.ts', import.meta.url), config: {} };
   const shares: number[] = [];
   const work = workOver(workforce, [1, 2, 0, 3].values(), (share: number) => shares.push(share));
   await expect(work).rejects.toThrow('ended with 1');

@@ -3,29 +3,28 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { judgeArguments } from '#cli/judging/arguments.ts';
 import type { JudgedFile } from '#cli/judging/judge-file.ts';
 import { codeInLink } from '#features/own-code/judge/link.ts';
 import { sampleSource } from '#protocols/own/sample.ts';
 import { present } from '../setup/present.ts';
 import { isFullSize } from '../setup/size.ts';
+import { parseSynod } from './parse.ts';
 
-test('files and options may come in any order', () => {
+test('files and options may come in any order', async () => {
   const args = ['a.ts', '--stage', '2', 'b.ts', '--site', 'https://example.org/synod/#/code'];
-  expect(judgeArguments(args)).toMatchObject({
-    files: ['a.ts', 'b.ts'],
-    upTo: 2,
-    site: 'https://example.org/synod/',
+  expect(await parseSynod('judge', args)).toMatchObject({
+    operands: ['a.ts', 'b.ts'],
+    options: { stage: 2, site: 'https://example.org/synod/' },
   });
 });
 
 test.each([
-  [[], 'Name at least one file'],
+  [[], "missing required argument 'files'"],
   [['a.ts', '--stage', '6'], '--stage takes integers from 1 to 5'],
   [['a.ts', '--site', 'example.org'], '--site takes an address'],
-  [['a.ts', '--jason'], '--help lists the options'],
-])('%j is refused', (args, sentence) => {
-  expect(() => judgeArguments(args)).toThrow(sentence);
+  [['a.ts', '--jason'], 'Did you mean --json?'],
+])('%j is refused', async (args, sentence) => {
+  await expect(parseSynod('judge', args)).rejects.toThrow(sentence);
 });
 
 if (isFullSize) {
@@ -44,7 +43,7 @@ if (isFullSize) {
   const judge = (...args: string[]) =>
     spawnSync(
       process.execPath,
-      ['--import', '@oxc-node/core/register', 'src/cli/judge.ts', ...args],
+      ['--import', '@oxc-node/core/register', 'src/cli/synod.ts', 'judge', ...args],
       {
         encoding: 'utf8',
         env: { ...process.env, INIT_CWD: folder },

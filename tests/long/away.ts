@@ -5,7 +5,7 @@
  */
 import { Devices, type Device } from './devices.ts';
 import { figuresOf } from './figures.ts';
-import type { LongOptions } from './main.ts';
+import type { LongOptions } from './options.ts';
 import { Random } from './random.ts';
 import { spread, type Report } from './report.ts';
 import { Room, type Load } from './room.ts';
@@ -74,14 +74,16 @@ async function absence(
   return { returnMs, meanwhile, own: ownAfter - ownBefore };
 }
 
-export async function away({ runs, profile, seed }: LongOptions, report: Report): Promise<void> {
+export async function away(
+  { runs: rounds, profile, seed }: LongOptions<'runs' | 'profile' | 'seed'>,
+  report: Report,
+): Promise<void> {
   const devices = await Devices.open(devicesCount);
   if (typeof devices === 'string') {
     return report.stepAside(`it needs root and the ip command for network namespaces: ${devices}`);
   }
   const random = new Random(seed);
   const absences: (Absence & { readonly way: Way })[] = [];
-  const rounds = runs ?? 6;
   try {
     const { all } = devices;
     const room = await Room.gather(

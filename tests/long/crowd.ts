@@ -3,10 +3,12 @@
  */
 import type { CountsView } from '#ui/cluster/measure/meter.ts';
 import type { LongBrowser } from './browser.ts';
-import type { LongOptions } from './main.ts';
+import type { LongOptions } from './options.ts';
 import type { Report } from './report.ts';
 import { Room } from './room.ts';
 import { sleep, type Tab } from './tab.ts';
+
+export type CrowdOptions = LongOptions<'protocol' | 'tabs', 'profile'>;
 
 const loadMs = 2_000;
 /** Time to measure new round trips, because those during the introductions are too slow. */
@@ -24,7 +26,7 @@ export interface Crowd {
 /** Opens the tabs and starts an epoch with a seat for each, at the requested pace or else at the measured one. */
 export async function gatherCrowd(
   browser: LongBrowser,
-  { profile, isProfileGiven, protocol, tabs: count }: LongOptions,
+  { profile, protocol, tabs: count }: CrowdOptions,
   report: Report,
 ): Promise<Crowd> {
   report.figure('configuration', `${count} tabs, ${protocol}`);
@@ -36,8 +38,8 @@ export async function gatherCrowd(
   const room = await Room.meet([screen, writer, ...others]);
   const linked = `all in one room and linked after ${seconds()} s`;
   report.progress(linked);
-  report.figure('pace', isProfileGiven ? profile : await measuredPace(screen));
-  await room.start(isProfileGiven ? profile : null, protocol);
+  report.figure('pace', profile ?? (await measuredPace(screen)));
+  await room.start(profile ?? null, protocol);
   const deciding = `in an epoch that decides after ${seconds()} s`;
   report.progress(deciding);
   report.figure('gathered', `${linked}, ${deciding}`);

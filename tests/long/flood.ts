@@ -6,13 +6,12 @@ import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { signalPath } from '#signaling/rules/messages.ts';
 import { LongBrowser } from './browser.ts';
-import type { LongOptions } from './main.ts';
+import type { LongOptions } from './options.ts';
 import { percentile, spread, type Report } from './report.ts';
 import { Room } from './room.ts';
 import { sleep, until, type Tab } from './tab.ts';
 
 const replicas = 3;
-const pairsOfRounds = 5;
 const roundMs = 6_000;
 /** With the quiet round, time for the stranger's budget to recover: each flood begins with its whole burst. */
 const restMs = 2_000;
@@ -76,7 +75,7 @@ const pathsOf = (tab: Tab): Promise<string[]> =>
     ({ synod }) => synod.screen?.session.mesh.links().map(({ path }) => String(path)) ?? [],
   );
 
-export async function besideFlood({ runs }: LongOptions, report: Report): Promise<void> {
+export async function besideFlood({ runs }: LongOptions<'runs'>, report: Report): Promise<void> {
   const browser = await LongBrowser.open();
   const { url } = browser;
   try {
@@ -92,7 +91,7 @@ export async function besideFlood({ runs }: LongOptions, report: Report): Promis
       times.push(...timed);
       report.progress(`relayed writes, ${kind}: ${spread(timed)}`);
     };
-    for (let pair = 0; pair < (runs ?? pairsOfRounds); pair += 1) {
+    for (let pair = 0; pair < runs; pair += 1) {
       await sleep(restMs);
       await round('quiet', quiet);
       await duringFlood(url, () => round('flooded', flooded));

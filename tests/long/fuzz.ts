@@ -4,6 +4,7 @@
  */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
+import { oneOf } from '#cli/options.ts';
 import { closeReasons, signalingLimits, signalPath } from '#signaling/rules/messages.ts';
 import { guestLimits } from '#signaling/server/guests.ts';
 import { Random } from '#runtime/simulator/random.ts';
@@ -12,11 +13,12 @@ import { attackHosts, framesPerProgress } from '../runtime/host/hostile-frames.t
 import { identity } from '../signaling/identity.ts';
 import { codeIn, Tab } from '../signaling/live.ts';
 import { ServerProcess } from '../setup/server-process.ts';
-import type { LongOptions } from './main.ts';
+import type { LongOptions } from './options.ts';
 import { memoryOf, type Report } from './report.ts';
 
+type FuzzOptions = LongOptions<'runs' | 'seed', 'protocol'>;
+
 const messagesCount = 100_000;
-const framesCount = 1_000_000;
 const attackersCount = 8;
 /** Connections of each attacker; a server limits them per address. */
 const connectionsPerAddress = 200;
@@ -24,12 +26,14 @@ const protocols: readonly ProtocolName[] = ['raft', 'pbft', 'hotstuff'];
 /** Allowed growth of the memory, compared with a tenth of the messages, when all bounded tables are full. */
 const growthMax = 1.3;
 
-export async function fuzz(options: LongOptions, report: Report): Promise<void> {
-  await fuzzDirectory(options, report);
-  for (const protocol of protocols) fuzzHosts(protocol, options, report);
+export async function fuzz(options: FuzzOptions, report: Report): Promise<void> {
+  const chosen = options.protocol ? [oneOf('--protocol', options.protocol, protocols)] : protocols;
+  if (!options.protocol) await fuzzDirectory(options, report);
+  const runs = Math.ceil(options.runs / chosen.length);
+  for (const protocol of chosen) fuzzHosts(protocol, { runs, seed: options.seed }, report);
 }
 
-async function fuzzDirectory({ seed }: LongOptions, report: Report): Promise<void> {
+async function fuzzDirectory({ seed }: FuzzOptions, report: Report): Promise<void> {
   const server = await ServerProcess.start();
   const url = `${server.url.replace('http', 'ws')}${signalPath}`;
   try {
@@ -195,8 +199,11 @@ function heapMiB(): number {
   return process.memoryUsage().heapUsed / 1_048_576;
 }
 
-function fuzzHosts(protocol: ProtocolName, { runs, seed }: LongOptions, report: Report): void {
-  const frames = Math.ceil((runs ?? framesCount) / protocols.length);
+function fuzzHosts(
+  protocol: ProtocolName,
+  { runs: frames, seed }: FuzzOptions,
+  report: Report,
+): void {
   const heap: number[] = [];
   const outcome = attackHosts({
     protocol,

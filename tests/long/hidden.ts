@@ -5,13 +5,15 @@
  */
 import { names } from './browser.ts';
 import { electionsInWords, startControl } from './control.ts';
-import type { LongOptions } from './main.ts';
+import type { LongOptions } from './options.ts';
 import type { Status } from './probe/types.ts';
 import { spread, type Report } from './report.ts';
 import { Room } from './room.ts';
 import { sleep, until, type Tab } from './tab.ts';
 import { verify } from './verify.ts';
 import { inRealWindow, visibilityOf, type RealWindow, type WindowTab } from './window.ts';
+
+type HiddenOptions = LongOptions<'minutes' | 'profile'>;
 
 const replicas = 3;
 const load = { inFlight: 1, thinkMs: 50 };
@@ -103,7 +105,7 @@ function judge(report: Report, looks: readonly Look[], leader: Status): void {
   });
 }
 
-async function lead(window: RealWindow, url: string, options: LongOptions, report: Report) {
+async function lead(window: RealWindow, url: string, options: HiddenOptions, report: Report) {
   const tabs: WindowTab[] = [];
   for (const name of names.slice(0, replicas)) tabs.push(await window.tab(name, url));
   const room = await Room.gather(
@@ -136,7 +138,7 @@ async function lead(window: RealWindow, url: string, options: LongOptions, repor
   for (const verdict of verify(await room.settle())) report.verdict(verdict);
 }
 
-export async function hidden(options: LongOptions, report: Report): Promise<void> {
+export async function hidden(options: HiddenOptions, report: Report): Promise<void> {
   report.figure(
     'configuration',
     `${replicas} tabs, ${options.profile}, ${options.minutes} minutes`,

@@ -5,7 +5,7 @@
  */
 import { LongBrowser } from './browser.ts';
 import { figuresOf } from './figures.ts';
-import type { LongOptions } from './main.ts';
+import type { LongOptions } from './options.ts';
 import type { Evidence } from './probe/types.ts';
 import { Random } from './random.ts';
 import type { Report } from './report.ts';
@@ -85,8 +85,11 @@ async function rage(room: Room, storm: Storm): Promise<void> {
   if (failure !== null) throw failure;
 }
 
-export async function kills(options: LongOptions, report: Report): Promise<void> {
-  const wanted = options.runs ?? 1_000;
+export async function kills(
+  options: LongOptions<'runs' | 'profile' | 'seed'>,
+  report: Report,
+): Promise<void> {
+  const wanted = options.runs;
   const words = `${replicas} tabs, ${options.profile}, ${wanted} kills`;
   report.figure('configuration', `${words}, ${load.inFlight} writes of each tab in flight`);
   const random = new Random(options.seed);

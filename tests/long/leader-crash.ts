@@ -6,13 +6,15 @@
  */
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import { LongBrowser } from './browser.ts';
-import type { LongOptions } from './main.ts';
+import type { LongOptions } from './options.ts';
 import type { ClockSample } from './probe/types.ts';
 import { Random } from './random.ts';
 import { spread, type Report } from './report.ts';
 import { Room } from './room.ts';
 import { sleep, type Tab } from './tab.ts';
 import { verify } from './verify.ts';
+
+type CrashOptions = LongOptions<'protocol' | 'runs' | 'profile' | 'seed'>;
 
 const replicas = 5;
 const shareNeeded = 0.95;
@@ -44,7 +46,7 @@ async function leaderToCrash(room: Room, random: Random): Promise<{ victim: Tab;
   }
 }
 
-async function crashOnce(room: Room, random: Random, options: LongOptions): Promise<Try> {
+async function crashOnce(room: Room, random: Random, options: CrashOptions): Promise<Try> {
   // Every client has had an answer under this leader, as in a room that is in use.
   for (const tab of room.tabs) await tab.writeOnce();
   const { victim, term } = await leaderToCrash(room, random);
@@ -82,8 +84,8 @@ async function firstSighting(
   return seen.sort((a, b) => a.seenAt - b.seenAt)[0] ?? null;
 }
 
-export async function leaderCrash(options: LongOptions, report: Report): Promise<void> {
-  const tries = options.runs ?? 100;
+export async function leaderCrash(options: CrashOptions, report: Report): Promise<void> {
+  const tries = options.runs;
   const { protocol, profile } = options;
   const isRaft = protocol === 'raft';
   report.figure('configuration', `${protocol}, ${replicas} tabs, ${profile}, ${tries} crashes`);

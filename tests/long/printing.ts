@@ -4,8 +4,8 @@
  */
 import { linesPerPage, type Paper } from '#features/printer/program/paper.ts';
 import { LongBrowser, names } from './browser.ts';
-import { gatherCrowd } from './crowd.ts';
-import type { LongOptions } from './main.ts';
+import { gatherCrowd, type CrowdOptions } from './crowd.ts';
+import type { LongOptions } from './options.ts';
 import type { Report } from './report.ts';
 import { Room } from './room.ts';
 import { sleep, until, type Tab } from './tab.ts';
@@ -73,7 +73,7 @@ async function printAndJudge({ tabs }: Room, minutes: number, report: Report): P
 
 /** Three people print in hidden tabs of one window, as in a demo on one laptop. */
 export async function hiddenPrinter(
-  { minutes, profile }: LongOptions,
+  { minutes, profile }: LongOptions<'minutes' | 'profile'>,
   report: Report,
 ): Promise<void> {
   report.figure('configuration', `3 hidden tabs, ${profile}, ${minutes} minutes`);
@@ -96,7 +96,10 @@ export async function hiddenPrinter(
 }
 
 /** A full room prints, at its measured pace. */
-export async function crowdedPrinter(options: LongOptions, report: Report): Promise<void> {
+export async function crowdedPrinter(
+  options: CrowdOptions & LongOptions<'minutes'>,
+  report: Report,
+): Promise<void> {
   const browser = await LongBrowser.open();
   try {
     const { room } = await gatherCrowd(browser, options, report);

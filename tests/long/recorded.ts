@@ -2,6 +2,7 @@
  * Records many short runs of real tabs, and plays each again. The runs take turns through all protocols with a log. In every
  * second one a replica crashes and restarts under load; where messages are signed, another one begins to lie.
  */
+import { oneOf } from '#cli/options.ts';
 import { protocols, type ProtocolName } from '#protocols/registry.ts';
 import { replay } from '#runtime/replay/replay.ts';
 import { replayWords, type ReplayWords } from '#runtime/replay/words.ts';
@@ -11,13 +12,12 @@ import { gzip, joined, lineOf } from '#runtime/room/recording/text.ts';
 import { lightLaunch } from '../setup/chromium.ts';
 import { harnessOf, withLog } from '../protocols/fixtures/harnesses.ts';
 import { LongBrowser } from './browser.ts';
-import type { LongOptions } from './main.ts';
+import type { LongOptions } from './options.ts';
 import { Random } from './random.ts';
 import type { Report } from './report.ts';
 import { Room } from './room.ts';
 import { type Tab } from './tab.ts';
 
-const runsUsual = 200;
 const replicas = 4;
 const load = { inFlight: 4, thinkMs: 10 };
 /** Answered writes of the first tab before and after a fault. Each takes several steps of each replica. */
@@ -110,20 +110,24 @@ async function play(room: Room, protocol: ProtocolName, faults: Faults): Promise
   return replayWords(outcome, outcome.lives[0]?.head.code ?? '');
 }
 
-export async function recorded(options: LongOptions, report: Report): Promise<void> {
+export async function recorded(
+  options: LongOptions<'runs' | 'profile' | 'seed', 'protocol'>,
+  report: Report,
+): Promise<void> {
   const random = new Random(options.seed);
-  const runs = options.runs ?? runsUsual;
+  const { runs, protocol: only } = options;
+  const chosen = only ? [oneOf('--protocol', only, withLog)] : withLog;
   const browser = await LongBrowser.open(lightLaunch);
   const problems: string[] = [];
   let steps = 0;
   try {
     const room = await Room.gather(await browser.tabs(replicas, 'hidden'), options.profile, 'raft');
     for (let run = 1; run <= runs; run++) {
-      const protocol = withLog[run % withLog.length] as ProtocolName;
+      const protocol = chosen[run % chosen.length] as ProtocolName;
       const { behaviours } = harnessOf(protocol);
       const [kind] = protocols[protocol].signed ? random.some(behaviours, 1) : [];
       // Each protocol gets a crash in every second one of its runs.
-      const turn = Math.floor(run / withLog.length) + withLog.indexOf(protocol);
+      const turn = Math.floor(run / chosen.length) + chosen.indexOf(protocol);
       const faults = { crash: turn % 2 === 0, lie: kind?.id ?? null };
       const name = `run ${run}, ${protocol}, ${JSON.stringify(faults)}`;
       const words = await play(room, protocol, faults);

@@ -1,7 +1,8 @@
-/** The output of a check: progress while it runs, and figures and verdicts at the end. */
+/** The output of a check: its progress, and each figure and verdict as soon as it is known. */
 import { readFile } from 'node:fs/promises';
 import { loadavg } from 'node:os';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
+import { print, printLines, showProgress } from '#cli/command.ts';
 
 const problemsShown = 5;
 
@@ -13,7 +14,6 @@ export interface Verdict {
 }
 
 export class Report {
-  readonly #lines: string[] = [];
   readonly #startedAt = performance.now();
   readonly #loadBefore = load();
   /** Delays of this process, which has little to do. They show how overloaded the machine is. */
@@ -27,30 +27,29 @@ export class Report {
   }
 
   progress(line: string): void {
-    const seconds = ((performance.now() - this.#startedAt) / 1_000).toFixed(0).padStart(4);
-    console.log(`${seconds} s  ${line}`);
+    showProgress(line);
   }
 
-  /** Adds a measured or chosen value to the final report. */
+  /** Prints a measured or chosen value. */
   figure(name: string, value: string | number): void {
-    this.#lines.push(`${name}: ${value}`);
+    print(`${name}: ${value}`);
   }
 
   verdict({ title, looked, problems }: Verdict): void {
     const holds = problems.length === 0 && looked > 0;
     if (holds) this.#passed++;
     else this.#failed++;
-    this.#lines.push(`${holds ? 'passed' : 'FAILED'}: ${title} (${looked} checked)`);
-    for (const problem of problems.slice(0, problemsShown)) this.#lines.push(`  ${problem}`);
+    print(`${holds ? 'passed' : 'FAILED'}: ${title} (${looked} checked)`);
+    for (const problem of problems.slice(0, problemsShown)) printLines(`  ${problem}`);
     if (problems.length > problemsShown) {
-      this.#lines.push(`  and ${problems.length - problemsShown} more`);
+      print(`  and ${problems.length - problemsShown} more`);
     }
   }
 
   /** The check cannot run on this machine; `why` is a sentence. */
   stepAside(why: string): void {
     this.#skipped++;
-    this.#lines.push(`skipped: ${why}`);
+    print(`skipped: ${why}`);
   }
 
   /** @returns whether nothing failed. */
@@ -63,8 +62,8 @@ export class Report {
     );
     this.figure("this script's own timers came late by", `p99 ${delays[0]}, max ${delays[1]} ms`);
     const skipped = this.#skipped > 0 ? `, ${this.#skipped} skipped` : '';
-    console.log(`\n${this.#lines.join('\n')}\n`);
-    console.log(`${this.#passed} passed, ${this.#failed} failed${skipped}`);
+    print('');
+    print(`${this.#passed} passed, ${this.#failed} failed${skipped}`);
     return this.#failed === 0;
   }
 }

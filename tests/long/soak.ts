@@ -7,7 +7,7 @@ import { signalPath, type ToTab } from '#signaling/rules/messages.ts';
 import { identity, type Identity } from '../signaling/identity.ts';
 import { codeIn, Tab } from '../signaling/live.ts';
 import { ServerProcess } from '../setup/server-process.ts';
-import type { LongOptions } from './main.ts';
+import type { LongOptions } from './options.ts';
 import { memoryOf, spread, type Report } from './report.ts';
 
 const roomsCount = 1_000;
@@ -86,8 +86,7 @@ class Rooms {
   }
 }
 
-export async function soak({ runs }: LongOptions, report: Report): Promise<void> {
-  const rounds = runs ?? 4;
+export async function soak({ runs: rounds }: LongOptions<'runs'>, report: Report): Promise<void> {
   const server = await ServerProcess.start();
   const identities = Array.from({ length: membersCount }, (_, i) => identity(`member ${i}`));
   const memory: number[] = [];

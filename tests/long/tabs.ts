@@ -1,7 +1,6 @@
 /** Checks whether a room of many tabs in one browser makes decisions, and measures timeouts and memory. */
 import { LongBrowser } from './browser.ts';
-import { decide, gatherCrowd, type Crowd } from './crowd.ts';
-import type { LongOptions } from './main.ts';
+import { decide, gatherCrowd, type Crowd, type CrowdOptions } from './crowd.ts';
 import type { Report } from './report.ts';
 import type { Tab } from './tab.ts';
 
@@ -37,7 +36,7 @@ async function judge(crowd: Crowd, report: Report): Promise<void> {
   });
 }
 
-export async function tabs(options: LongOptions, report: Report): Promise<void> {
+export async function tabs(options: CrowdOptions, report: Report): Promise<void> {
   const browser = await LongBrowser.open();
   try {
     await judge(await gatherCrowd(browser, options, report), report);

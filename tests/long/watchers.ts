@@ -1,6 +1,6 @@
 /** Measures the links and bytes that watchers cost, in a full mesh and with relays. */
 import { LongBrowser, names } from './browser.ts';
-import type { LongOptions } from './main.ts';
+import type { LongOptions } from './options.ts';
 import type { Report } from './report.ts';
 import { Room } from './room.ts';
 import { sleep, until, type Tab } from './tab.ts';
@@ -50,7 +50,10 @@ function inWords(costs: readonly Cost[]): string {
   return `${words(links, 0)} links, ${words(kilobytes, 1)} kB/s sent`;
 }
 
-export async function watchers(options: LongOptions, report: Report): Promise<void> {
+export async function watchers(
+  options: LongOptions<'profile' | 'protocol' | 'tabs' | 'watchers'>,
+  report: Report,
+): Promise<void> {
   const { profile, protocol, tabs: seats, watchers: count } = options;
   report.figure('configuration', `${seats} seats, ${count} watch, ${protocol}, ${profile}`);
   if (seats + count > names.length) throw new Error(`at most ${names.length} tabs in all`);

@@ -1,6 +1,7 @@
 /** Finds out which changes the tests notice. */
 import { createHash } from 'node:crypto';
 import { protocolNames } from '#protocols/registry.ts';
+import { more as onlyInTests } from '../protocols/small/more.ts';
 import { type Change, switched } from './changes.ts';
 import { recall, remember } from './memory.ts';
 import { Runner } from './runner.ts';
@@ -127,7 +128,9 @@ export async function judge(
 ): Promise<{ readonly verdicts: Verdict[]; readonly cpuMs: number }> {
   const { sources, ids } = await switched(changes);
   const { protocols } = subject;
-  const otherProtocols = protocolNames.filter((name) => !protocols.includes(name));
+  // The workers have the registry of the tests, and this process may not.
+  const allProtocols = [...protocolNames, ...Object.keys(onlyInTests)];
+  const otherProtocols = allProtocols.filter((name) => !protocols.includes(name));
   const setup = { root, sources, protocols, otherProtocols };
   const runners = Array.from({ length: jobs }, () => new Runner(setup));
   const cpuMs = () => sum(runners.map((runner) => runner.cpuMs));
@@ -141,7 +144,7 @@ export async function judge(
   async function stage(title: string, files: readonly string[]): Promise<void> {
     const alive = verdicts.filter(isAlive);
     if (alive.length === 0 || files.length === 0) return;
-    const say = (text: string) => progress(`${title}: ${text} (${Math.round(cpuMs() / 1e3)} s)`);
+    const say = (text: string) => progress(`${title}: ${text}`);
     say(`${files.length} files run on the unchanged code`);
     const baseline = await baselineOf(runners, files, cpuMsPerChange / 2);
     for (const { load } of baseline.values()) {
@@ -150,7 +153,9 @@ export async function judge(
     }
     let tried = 0;
     await share(runners, alive, async (runner, verdict) => {
-      if (tried++ % 25 === 0) say(`change ${tried} of ${alive.length}`);
+      say(
+        `change ${++tried} of ${alive.length}, ${alive.filter((one) => !isAlive(one)).length} killed`,
+      );
       const id = ids[verdicts.indexOf(verdict)] as string;
       let cpuMsLeft = cpuMsPerChange;
       for (const batch of batchesFor(id, atLoad.has(id), baseline)) {

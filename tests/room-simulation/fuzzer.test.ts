@@ -1,4 +1,4 @@
-/** A few simulated rooms, and the fuzzer's own promises. `npm run rooms` plays as many as one likes. */
+/** A few simulated rooms, and the fuzzer's own promises. `npm run lab -- fuzz-rooms` plays as many as one likes. */
 import { execFileSync } from 'node:child_process';
 import { afterEach, expect, test, vi } from 'vitest';
 import { roomProtocolNames } from '#protocols/registry.ts';
@@ -83,7 +83,8 @@ if (isFullSize) {
     ];
     const args = [
       ...loaders,
-      'tests/room-simulation/main.ts',
+      'tests/lab/main.ts',
+      'fuzz-rooms',
       '--seeds',
       '7',
       '--acts',

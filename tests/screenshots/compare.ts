@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { diff } from '@blazediff/core';
 import { PNG } from 'pngjs';
-import { BadArguments, print } from '#cli/command.ts';
+import { BadArguments, print, showProgress } from '#cli/command.ts';
 import { namesIn } from '#cli/setup/files.mjs';
 
 /** From 0 to 1. The library's default would overlook a change between two of our greys. */
@@ -53,7 +53,8 @@ export function compareFolders(before: string, after: string, differences: strin
     return pixels > 0 ? `${pixels} pixels` : null;
   };
   let differing = 0;
-  for (const name of names) {
+  for (const [done, name] of names.entries()) {
+    showProgress(`${done} of ${names.length} pictures`);
     const difference = differenceOf(name);
     if (difference === null) continue;
     differing++;

@@ -13,7 +13,17 @@ import {
   verdictSentence,
 } from '#features/own-code/judge/verdict.ts';
 import { BadArguments, readFile, threadsFor } from '../command.ts';
-import type { JudgeArguments } from './arguments.ts';
+
+export interface JudgeFileOptions {
+  /** The last stage to judge, from 1 to 5. */
+  readonly stage: number;
+  /** Files that are judged at the same time. */
+  readonly jobs: number;
+  /** For one file. */
+  readonly seconds: number;
+  /** The address of the page, without a `#`. */
+  readonly site: string;
+}
 
 /** One item of the output of `--json`. The README explains the fields. */
 export interface JudgedFile {
@@ -69,7 +79,7 @@ function whyNotJudged(error: Error, seconds: number): string {
 /** It never rejects. */
 export async function judgeFile(
   file: string,
-  { upTo, jobs, seconds, site }: JudgeArguments,
+  { stage: upTo, jobs, seconds, site }: JudgeFileOptions,
   told: (progress: JudgeProgress) => void,
 ): Promise<JudgedFile> {
   let stagesPassed = 0;
@@ -79,7 +89,7 @@ export async function judgeFile(
     const source = new TextDecoder().decode(readFile(path, budgets.sourceFile.bytesMax));
     const verdict = await supervise<JudgeOrder, JudgeProgress, Verdict>(
       startThread,
-      { source, upTo },
+      { source, upTo: upTo as StageNumber },
       {
         told(progress) {
           stagesPassed = progress.stage - 1;

@@ -1,4 +1,4 @@
-/** The output of `npm run judge` for people. */
+/** The output of `npm run synod -- judge` for people. */
 import { printable } from '../command.ts';
 import type { JudgedFile } from './judge-file.ts';
 

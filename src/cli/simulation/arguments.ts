@@ -1,4 +1,4 @@
-/** Parses the command lines of `npm run simulate` and `npm run bugs`. */
+/** Checks the options of `simulate` and `bugs` against their protocol, and loads what they name. */
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import type { AnyHarness, Bug, Variant } from '#protocols/shared/checking/harness.ts';
@@ -8,12 +8,32 @@ import { defaultProtocol, protocolNamed, protocolNames } from '#protocols/regist
 import { budgets } from '#runtime/budget/limits.ts';
 import type { CampaignPlan } from '#runtime/simulator/campaign.ts';
 import { BadArguments } from '../command.ts';
-import { integer, oneOf, parsed, range, type GivenOptions } from '../command-line.ts';
+import { integer, oneOf, type SeedRange } from '../options.ts';
 import { tacticNames } from '#runtime/simulator/faults/tactics/strategy.ts';
-import { modes } from '#runtime/simulator/run.ts';
+import type { Mode } from '#runtime/simulator/run.ts';
 import { readScript } from './script-file.ts';
 
 type AnyBug = Bug<unknown, unknown, unknown>;
+
+/** The options of `simulate`, as plain data. Its `--help` explains them. */
+export interface SimulateOptions {
+  readonly protocol?: string;
+  readonly nodes?: readonly number[];
+  readonly seeds: SeedRange;
+  readonly events: number;
+  readonly mode?: Mode;
+  readonly outsiders?: CampaignPlan['outsiders'];
+  readonly liars?: number;
+  readonly switches?: readonly string[];
+  readonly tactics?: readonly string[];
+  readonly bug?: string;
+  readonly save?: string;
+  readonly jobs: number;
+  readonly script?: string;
+  readonly seconds?: number;
+  readonly checkers?: 'on' | 'off';
+  readonly json?: boolean;
+}
 
 export interface SimulateArguments {
   readonly harness: AnyHarness;
@@ -27,61 +47,26 @@ export interface SimulateArguments {
   readonly seconds: number;
   /** Where to write the script of the first failure. */
   readonly save: string | null;
-  readonly json: boolean;
-  /** Processes. */
-  readonly jobs: number;
 }
 
-/** Options that only apply to seeds; a script has its own values. */
-const ofSeeds = [
-  'nodes',
-  'seeds',
-  'events',
-  'mode',
-  'outsiders',
-  'liars',
-  'switches',
-  'tactics',
-  'save',
-  'jobs',
-] as const;
-const names = ['protocol', 'bug', 'checkers', 'script', 'seconds', ...ofSeeds] as const;
-type SimulateOptions = GivenOptions<(typeof names)[number] | 'json'>;
-
-export async function simulateArguments(args: readonly string[]): Promise<SimulateArguments> {
-  const told: SimulateOptions = parsed(args, [...names, 'json'], ['json']);
+/** @throws BadArguments */
+export async function simulateArguments(told: SimulateOptions): Promise<SimulateArguments> {
   const played = playedBy(told);
   const harness = await harnessNamed(played?.script.protocol ?? told.protocol ?? defaultProtocol);
   const plan = planOf(harness, told);
-  const { save = null, checkers } = told;
+  const { save = null, checkers = null, seconds = budgets.simulation.commandMs / 1_000 } = told;
   if (save !== null && !existsSync(dirname(save))) {
     throw new BadArguments(`--save ${save}: there is no folder ${dirname(save)}.`);
   }
-  return {
-    harness,
-    bug: bugOf(harness, told, played?.script ?? null, plan),
-    plan,
-    checkers: checkers === undefined ? null : oneOf('--checkers', checkers, ['on', 'off'] as const),
-    played,
-    seconds: integer(
-      '--seconds',
-      told.seconds ?? `${budgets.simulation.commandMs / 1_000}`,
-      1,
-      1e9,
-    ),
-    save,
-    json: told.json !== undefined,
-    jobs: integer('--jobs', told.jobs ?? '1', 1, 64),
-  };
+  const bug = bugOf(harness, told, played?.script ?? null, plan);
+  return { harness, bug, plan, checkers, played, seconds, save };
 }
 
-/** A script belongs to one protocol and has its own world, so these options must not contradict it. */
+/** A script belongs to one protocol, so `--protocol` must not contradict it. */
 function playedBy(told: SimulateOptions): SimulateArguments['played'] {
   const { script: file, protocol } = told;
   if (file === undefined && told.seconds) throw new BadArguments('--seconds goes with --script.');
   if (file === undefined) return null;
-  const idle = ofSeeds.find((name) => told[name] !== undefined);
-  if (idle) throw new BadArguments(`--${idle} is for seeds; a script has its own value.`);
   const script = readScript(file);
   if (protocol !== undefined && protocol !== script.protocol) {
     throw new BadArguments(`${file} is a script for ${script.protocol}, not for ${protocol}.`);
@@ -94,13 +79,12 @@ function planOf(harness: AnyHarness, told: SimulateOptions): CampaignPlan {
   const switches = told.switches === undefined ? [] : switchesNamed(harness, told.switches);
   const votersMin = votersMinOf(protocol, switches);
   const votersMax = protocol.votersMax;
-  const nodes = (told.nodes ?? `${Math.max(5, votersMin)}`)
-    .split(',')
-    .map((part) => integer('--nodes', part, votersMin, votersMax));
+  const nodes = (told.nodes ?? [Math.max(5, votersMin)]).map((size) =>
+    integer('--nodes', `${size}`, votersMin, votersMax),
+  );
   if (new Set(nodes).size < nodes.length) throw new BadArguments('--nodes names a size twice.');
   const smallest = Math.min(...nodes);
-  const liars =
-    told.liars === undefined ? 'tolerated' : integer('--liars', told.liars, 0, votersMax);
+  const { liars = 'tolerated', mode = null } = told;
   if (liars !== 'tolerated' && liars >= smallest) {
     throw new BadArguments(
       `--liars ${liars}: at least one of ${smallest} machines must be honest.`,
@@ -108,7 +92,6 @@ function planOf(harness: AnyHarness, told: SimulateOptions): CampaignPlan {
   }
   const tolerated = liarsTolerated(smallest, switches);
   const isBeyond = liars !== 'tolerated' && liars > tolerated;
-  const mode = told.mode === undefined ? null : oneOf('--mode', told.mode, modes);
   if (isBeyond && mode !== null && mode !== 'safety') {
     throw new BadArguments(
       `--mode ${mode} needs at most ${tolerated} liars of ${smallest}: beyond that ${protocol.title} promises nothing.`,
@@ -119,22 +102,20 @@ function planOf(harness: AnyHarness, told: SimulateOptions): CampaignPlan {
   }
   return {
     mode: isBeyond ? 'safety' : mode,
-    outsiders: oneOf('--outsiders', told.outsiders ?? 'meddling', ['away', 'meddling', 'crashed']),
+    outsiders: told.outsiders ?? 'meddling',
     nodes,
-    seeds: range('--seeds', told.seeds ?? '1..100'),
-    eventsMax: integer('--events', told.events ?? '20000', 1, 1e9),
+    seeds: told.seeds,
+    eventsMax: told.events,
     liars,
     switches,
-    tactics: tacticsNamed(told.tactics ?? 'drawn'),
+    tactics: tacticsNamed(told.tactics),
   };
 }
 
-/** @param list `drawn`, `none`, or names with commas between them */
-function tacticsNamed(list: string): CampaignPlan['tactics'] {
-  if (list === 'drawn') return list;
-  return list === 'none'
-    ? []
-    : list.split(',').map((name) => oneOf('--tactics', name, tacticNames));
+function tacticsNamed(names: readonly string[] = ['drawn']): CampaignPlan['tactics'] {
+  if (names.join() === 'drawn') return 'drawn';
+  if (names.join() === 'none') return [];
+  return names.map((name) => oneOf('--tactics', name, tacticNames));
 }
 
 /** The requested bug, or the bug with which the script was found. */
@@ -159,52 +140,52 @@ function bugOf(
   throw new BadArguments(`${planted} has an effect only with --switches ${missing.join(',')}.`);
 }
 
-export interface BugsArguments {
-  /** The bugs to plant, each with the harness of its protocol. */
-  readonly planted: readonly { readonly harness: AnyHarness; readonly bug: AnyBug }[];
-  readonly eventsMax: number;
-  readonly firstSeed: number;
+/** The options of `bugs`, as plain data. Its `--help` explains them. */
+export interface BugsOptions {
+  readonly protocol?: readonly string[];
+  readonly only?: readonly string[];
+  readonly events: number;
+  readonly seed: number;
   readonly jobs: number;
-  readonly json: boolean;
+  readonly json?: boolean;
 }
 
-export async function bugsArguments(args: readonly string[]): Promise<BugsArguments> {
-  const told = parsed(args, ['protocol', 'only', 'events', 'seed', 'jobs', 'json'], ['json']);
-  const { protocol, only } = told;
-  const chosen = protocol?.split(',') ?? (only === undefined ? protocolNames : [defaultProtocol]);
+/**
+ * The chosen bugs, each with the harness of its protocol.
+ *
+ * @throws BadArguments
+ */
+export async function bugsToPlant({
+  protocol,
+  only,
+}: Pick<BugsOptions, 'protocol' | 'only'>): Promise<{ harness: AnyHarness; bug: AnyBug }[]> {
+  const chosen = protocol ?? (only === undefined ? protocolNames : [defaultProtocol]);
   const harnesses = await Promise.all(chosen.map(harnessNamed));
   const planted = harnesses.flatMap((harness) => {
-    const bugs = only?.split(',').map((name) => bugNamed(harness, name)) ?? harness.bugs;
+    const bugs = only?.map((name) => bugNamed(harness, name)) ?? harness.bugs;
     return bugs.map((bug) => ({ harness, bug }));
   });
   if (planted.length === 0) {
     throw new BadArguments(`${harnesses[0]?.protocol.title} has no planted bugs.`);
   }
-  return {
-    planted,
-    eventsMax: integer('--events', told.events ?? '1000000', 0, 1e9),
-    firstSeed: integer('--seed', told.seed ?? '1', 0, 1e9),
-    jobs: integer('--jobs', told.jobs ?? '1', 1, 64),
-    json: told.json !== undefined,
-  };
+  return planted;
 }
 
 export function harnessNamed(name: string): Promise<AnyHarness> {
   return protocolNamed(oneOf('--protocol', name, protocolNames)).harness();
 }
 
-export function bugNamed({ bugs, protocol }: AnyHarness, name: string): AnyBug {
+function bugNamed({ bugs, protocol }: AnyHarness, name: string): AnyBug {
   const bug = bugs.find((candidate) => candidate.name === name);
   if (bug) return bug;
   const known = bugs.map((candidate) => candidate.name).join(', ') || 'none';
   throw new BadArguments(`${protocol.title} has no planted bug "${name}". There are: ${known}.`);
 }
 
-/** @param list names with commas between them */
-function switchesNamed({ protocol }: AnyHarness, list: string): string[] {
+function switchesNamed({ protocol }: AnyHarness, names: readonly string[]): string[] {
   const known = protocol.switches.map(({ name }) => name);
   if (known.length === 0) throw new BadArguments(`${protocol.title} has no switches.`);
-  const on = list.split(',').map((name) => oneOf('--switches', name, known));
+  const on = names.map((name) => oneOf('--switches', name, known));
   const problem = switchesProblem(on, protocol.switches);
   if (problem) throw new BadArguments(problem);
   return on;

@@ -1,9 +1,9 @@
 /** One process of a campaign: receives seeds, runs them, and returns the results, until there are no more. */
-import { simulateArguments } from './arguments.ts';
+import { simulateArguments, type SimulateOptions } from './arguments.ts';
 import { campaign } from '#runtime/simulator/campaign.ts';
-import type { Portion, Share } from './jobs.ts';
+import { jobConfig, type Portion, type Share } from './jobs.ts';
 
-const { harness, bug, plan, checkers } = await simulateArguments(process.argv.slice(2));
+const { harness, bug, plan, checkers } = await simulateArguments(jobConfig<SimulateOptions>());
 let before = process.cpuUsage();
 
 process.on('message', ({ nodes, seeds }: Portion) => {

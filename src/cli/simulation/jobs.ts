@@ -3,6 +3,7 @@ import { fork, type Serializable } from 'node:child_process';
 import { once } from 'node:events';
 import type { CampaignPlan } from '#runtime/simulator/campaign.ts';
 import { addSummary, emptySummary, type RunSummary } from '#runtime/simulator/summary.ts';
+import type { SimulateOptions } from './arguments.ts';
 
 /** Seeds `first` to `last` for a cluster of `nodes`. */
 export interface Portion {
@@ -21,14 +22,13 @@ const portionSeeds = 20;
 const worker = new URL('./job.ts', import.meta.url);
 
 /**
- * Runs `plan` in `jobs` processes with the command line `args`. Returns the same results as one process, and the
+ * Runs `plan` in `options.jobs` processes. Returns the same results as one process, and the
  * processor time of all processes in seconds.
  *
  * @throws Error if one of them dies.
  */
 export async function campaignOver(
-  jobs: number,
-  args: readonly string[],
+  options: SimulateOptions,
   plan: CampaignPlan,
   onPortion: (summary: RunSummary) => void,
 ): Promise<{ readonly summaries: RunSummary[]; readonly cpu: number }> {
@@ -41,7 +41,7 @@ export async function campaignOver(
     cpu += share.cpu;
     onPortion(sum);
   };
-  await workOver({ jobs, worker, args }, portions, onShare);
+  await workOver({ jobs: options.jobs, worker, config: options }, portions, onShare);
   return { summaries, cpu };
 }
 
@@ -57,9 +57,12 @@ export interface Workforce {
   readonly jobs: number;
   /** A module that answers each portion with its result. */
   readonly worker: URL;
-  /** The command line of each process. */
-  readonly args: readonly string[];
+  /** Each process gets it as JSON, and reads it with {@link jobConfig}. */
+  readonly config: object;
 }
+
+/** In a process of {@link workOver}: its `config`. */
+export const jobConfig = <Config>(): Config => JSON.parse(process.argv[2] ?? '') as Config;
 
 /**
  * Distributes `portions` over several processes. Each takes the next one when it is free.
@@ -76,11 +79,11 @@ export async function workOver<P extends Serializable, S>(
 
 /** Feeds one process until no portions are left. */
 async function workOff<P extends Serializable, S>(
-  { worker, args }: Omit<Workforce, 'jobs'>,
+  { worker, config }: Omit<Workforce, 'jobs'>,
   portions: Iterator<P, void>,
   onShare: (share: S) => void,
 ): Promise<void> {
-  const child = fork(worker, args);
+  const child = fork(worker, [JSON.stringify(config)]);
   const died = once(child, 'exit').then(([code]) => {
     throw new Error(`a process of the campaign ended with ${String(code)}`);
   });

@@ -187,7 +187,7 @@ function replayCommand(
   seed: number,
 ): string {
   const planted = bug ? ` --bug ${bug.name}` : '';
-  const command = `npm run simulate -- --protocol ${harness.protocol.name}${planted}`;
+  const command = `npm run synod -- simulate --protocol ${harness.protocol.name}${planted}`;
   if (played) return `${command} --script ${played.file}`;
   const { eventsMax, outsiders, liars, switches, tactics } = plan;
   const hunted = tactics === 'drawn' ? '' : ` --tactics ${tactics.join(',') || 'none'}`;

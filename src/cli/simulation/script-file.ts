@@ -1,6 +1,6 @@
 /** Reads a script from a file, and plays it within a budget of time. */
 import type { Script } from '#protocols/shared/checking/schedule.ts';
-import { BadArguments, processorNow, progressPrinter, readFile, threadsFor } from '../command.ts';
+import { BadArguments, processorNow, readFile, showPercent, threadsFor } from '../command.ts';
 import { budgets, OverBudget } from '#runtime/budget/limits.ts';
 import { isTooLong } from '#runtime/budget/time.ts';
 import { summarizeScript } from '#runtime/simulator/campaign.ts';
@@ -19,6 +19,7 @@ export function readScript(file: string): Script {
 
 /** Events before the progress says anything about the rest: the first ones run in code that is not compiled yet. */
 const sampleEvents = 5_000;
+const eventsPerProgress = 100;
 
 /** @throws OverBudget if the script needs more than `seconds` of processor time, or if its beginning suggests so */
 export async function playScript(
@@ -27,7 +28,7 @@ export async function playScript(
   seconds: number,
 ): Promise<RunSummary> {
   const budgetMs = 1_000 * seconds;
-  const progress = progressPrinter('Simulating');
+  const progress = (share: number): void => showPercent('Simulating', share);
   const tooLong = new OverBudget(
     `The script probably needs more than ${seconds} s. To allow more, add --seconds ${100 * seconds}.`,
   );
@@ -54,7 +55,7 @@ export async function playScript(
     reached = Math.max(reached, Math.min(1, now / Math.max(1, script.until)));
     const share = ++events < sampleEvents ? 1 : reached;
     if (isTooLong(processorNow() - begun, share, budgetMs)) throw tooLong;
-    progress(reached);
+    if (events % eventsPerProgress === 0) progress(reached);
   }
   return summarizeScript({ ...options, spend }, script);
 }

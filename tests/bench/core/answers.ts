@@ -1,16 +1,16 @@
 /** Measures how many bytes one replica returns for 20 kB of requests (K11), after 600 values of 16,000 characters. */
 import { ask } from '../../protocols/fixtures/questions.ts';
-import type { Row } from './measure.ts';
+import type { BenchOptions, Row } from './measure.ts';
 
-export function measureAnswers(): Row[] {
-  return (['pbft', 'hotstuff', 'basichotstuff'] as const).flatMap((protocol) =>
-    ask({ protocol, writes: 600, characters: 16_000, bytes: 20_000 }).map(
-      ({ question, questions, answeredBytes }) => ({
-        protocol,
-        'asked for': question,
-        questions,
-        'MB answered': Number((answeredBytes / 1_000_000).toFixed(2)),
-      }),
-    ),
-  );
+export function* measureAnswers({ includes, progress }: BenchOptions): Generator<Row> {
+  for (const protocol of (['pbft', 'hotstuff', 'basichotstuff'] as const).filter(includes)) {
+    progress(protocol);
+    const answers = ask({ protocol, writes: 600, characters: 16_000, bytes: 20_000 });
+    yield* answers.map(({ question, questions, answeredBytes }) => ({
+      protocol,
+      'asked for': question,
+      questions,
+      'MB answered': Number((answeredBytes / 1_000_000).toFixed(2)),
+    }));
+  }
 }

@@ -1,18 +1,22 @@
 /** Compares certificates of Ed25519 signatures with BLS aggregates, in Node. */
 import { certificateCosts } from '#runtime/host/crypto/certificate-costs.ts';
+import type { BenchOptions, Row } from './measure.ts';
 
 const ms = (value: number): string => value.toFixed(2);
 
-export async function measureCertificates({ repeat }: { readonly repeat: number }) {
-  const rows: Record<string, string | number>[] = [];
+export async function* measureCertificates({
+  repeat,
+  progress,
+}: BenchOptions): AsyncGenerator<Row> {
   for (const n of [4, 7, 16, 31]) {
+    progress(`n = ${n}`);
     const times = 3 * repeat;
     const noble = await certificateCosts(n, { times, subtle: null });
     const { quorum, list, aggregate, togetherMs, bisectionMs } = await certificateCosts(n, {
       times,
       subtle: crypto.subtle,
     });
-    rows.push({
+    yield {
       n,
       quorum,
       'list, bytes': list.bytes,
@@ -24,7 +28,6 @@ export async function measureCertificates({ repeat }: { readonly repeat: number 
       'check, ms': ms(aggregate.checkMs),
       'put together, ms': ms(togetherMs),
       'one of them false, ms': ms(bisectionMs),
-    });
+    };
   }
-  return rows;
 }

@@ -41,8 +41,8 @@ const through = (envelopes: Envelopes<RaftMessage>, message: RaftMessage) =>
   envelopes.decode(bytesOf(envelopes, message));
 
 /** Repeats each message until a measurement takes some ten milliseconds. */
-export async function measureCodec({ repeat }: BenchOptions): Promise<Row[]> {
-  const rows: Row[] = [];
+export async function* measureCodec(options: BenchOptions): AsyncGenerator<Row> {
+  if (!options.includes('raft')) return;
   for (const [name, message] of Object.entries(messages)) {
     const times = name.includes('64') ? 500 : 20_000;
     const cost = (envelopes: Envelopes<RaftMessage>) => () => {
@@ -54,15 +54,14 @@ export async function measureCodec({ repeat }: BenchOptions): Promise<Row[]> {
     const binary = cost(binaryEnvelopes);
     const json = cost(jsonEnvelopes);
     for (const warm of [binary, json]) warm();
-    const all = await interleaved(repeat, { binary, json });
-    rows.push({
+    const all = await interleaved(options, name, { binary, json });
+    yield {
       message: name,
       'binary µs': Number(median(all.binary).toFixed(2)),
       'json µs': Number(median(all.json).toFixed(2)),
       'json : binary': Number(ratio(all.json, all.binary).toFixed(1)),
       'binary bytes': bytesOf(binaryEnvelopes, message).length,
       'json bytes': bytesOf(jsonEnvelopes, message).length,
-    });
+    };
   }
-  return rows;
 }

@@ -1,7 +1,9 @@
 /**
  * Committed commands per second of processor time: of every protocol that signs nothing, of the npm package, and of
- * Raft's bare message pattern.
+ * Raft's bare message pattern. All get the same requests in the same closed loop. They use plain function calls, write at
+ * once, and have their own services. The npm package's Raft takes no snapshots.
  */
+import { warn } from '#cli/command.ts';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
 import { CoatyCluster, howToInstallCoaty, isCoatyInstalled } from './coaty.ts';
 import { costOf, interleaved, median, ratio, type BenchOptions, type Row } from './measure.ts';
@@ -15,30 +17,34 @@ const loads: Readonly<Record<string, Load>> = {
   'batches of 64': { batch: 64, inFlight: 1 },
 };
 
-const subjects = new Map<string, Start>();
-for (const protocol of protocolNames.map((name) => protocolNamed(name))) {
-  if (!protocol.signed && !protocol.instances)
-    subjects.set(protocol.name, (n) => new SynodCluster(n, protocol));
+/** The bare pattern and the npm package are measured whenever Raft is. */
+function subjectsOf({ includes }: BenchOptions): Map<string, Start> {
+  const subjects = new Map<string, Start>();
+  for (const protocol of protocolNames.filter(includes).map((name) => protocolNamed(name))) {
+    if (!protocol.signed && !protocol.instances)
+      subjects.set(protocol.name, (n) => new SynodCluster(n, protocol));
+  }
+  if (!includes('raft')) return subjects;
+  subjects.set('skeleton', (n) => new SkeletonCluster(n));
+  if (isCoatyInstalled) subjects.set('coaty', (n) => new CoatyCluster(n));
+  else warn(`coaty is left out; to install it: ${howToInstallCoaty}`);
+  return subjects;
 }
-subjects.set('skeleton', (n) => new SkeletonCluster(n));
-if (isCoatyInstalled) subjects.set('coaty', (n) => new CoatyCluster(n));
 
-export async function measureCommits({ repeat, commands }: BenchOptions): Promise<Row[]> {
-  if (!isCoatyInstalled) console.error(`coaty is left out; to install it: ${howToInstallCoaty}`);
-  const rows: Row[] = [];
+export async function* measureCommits(options: BenchOptions): AsyncGenerator<Row> {
+  const subjects = subjectsOf(options);
   for (const n of [3, 5]) {
     for (const [load, how] of Object.entries(loads)) {
       const figures = [...subjects].map(
-        ([name, start]) => [name, () => commitsPerSecond(start(n), commands, how)] as const,
+        ([name, start]) => [name, () => commitsPerSecond(start(n), options.commands, how)] as const,
       );
-      const all = await interleaved(repeat, Object.fromEntries(figures));
+      const all = await interleaved(options, `n = ${n}, ${load}`, Object.fromEntries(figures));
       for (const [subject, own] of Object.entries(all)) {
-        const toRaft = Number(ratio(own, all.raft ?? []).toFixed(2));
-        rows.push({ n, load, subject, 'commits/s': Math.round(median(own)), ': raft': toRaft });
+        const toRaft = all.raft && { ': raft': Number(ratio(own, all.raft).toFixed(2)) };
+        yield { n, load, subject, 'commits/s': Math.round(median(own)), ...toRaft };
       }
     }
   }
-  return rows;
 }
 
 /** Warms up with a tenth of the commands. `commands` is rounded up to whole batches. */

@@ -41,25 +41,27 @@ interface Signing<M, S, N> {
   readonly fewest: Fewest;
 }
 
-export function measurePbftSignatures(options: BenchOptions): Promise<Row[]> {
+export function measurePbftSignatures(options: BenchOptions): AsyncGenerator<Row> {
   return measureSignaturesOf({ measured: measuredPbft, fewest: fewestOfPbft }, options);
 }
 
-export function measureHotStuffSignatures(options: BenchOptions): Promise<Row[]> {
+export function measureHotStuffSignatures(options: BenchOptions): AsyncGenerator<Row> {
   return measureSignaturesOf({ measured: measuredHotStuff, fewest: fewestOfHotStuff }, options);
 }
 
-async function measureSignaturesOf<M, S, N>(
+async function* measureSignaturesOf<M, S, N>(
   signing: Signing<M, S, N>,
-  { repeat, commands }: BenchOptions,
-): Promise<Row[]> {
+  { repeat, commands, includes, progress }: BenchOptions,
+): AsyncGenerator<Row> {
+  if (!includes(signing.measured.protocol.name)) return;
   const kinds = [4, 7].flatMap((n) => [1, 64].map((batch) => ({ n, batch })));
-  const rows: Row[] = [];
   for (const { n, batch } of kinds) {
     const decisions = Math.ceil(commands / (batch === 1 ? 100 : 400));
     const all: Repetition[] = [];
     // The first round warms up.
     for (let i = 0; i <= repeat; i++) {
+      const step = i === 0 ? 'warming up' : `repetition ${i} of ${repeat}`;
+      progress(`n = ${n}, batches of ${batch}, ${step}`);
       const one = await repetition(signing, { n, batch, decisions });
       if (i > 0) all.push(one);
     }
@@ -71,7 +73,7 @@ async function measureSignaturesOf<M, S, N>(
           all.map(({ took }) => took[of]),
         ).toFixed(2),
       );
-    rows.push({
+    yield {
       n,
       batch,
       'decisions/s': of(({ took }) => 1 / took.passed),
@@ -84,9 +86,8 @@ async function measureSignaturesOf<M, S, N>(
       'of the bound, processors': share('bound', 'processors'),
       'of the least': share('fewestBound', 'passed'),
       'of the least, processors': share('fewestBound', 'processors'),
-    });
+    };
   }
-  return rows;
 }
 
 /** Measures the cost of signatures before and after the run, in the same process. */

@@ -25,30 +25,40 @@ interface Deciding extends Subject {
 type Make = (n: number) => Deciding;
 
 interface Compared {
+  readonly protocol: ProtocolName;
   readonly core: Make;
   /** The bare pattern; `null` for no comparison. */
   readonly skeleton: Make | null;
 }
 
 const pbft: Compared = {
+  protocol: 'pbft',
   core: (n) => new SymbolicCluster(measuredPbft, n),
   skeleton: (n) => new PbftSkeleton(n),
 };
 const chained: Compared = {
+  protocol: 'hotstuff',
   core: (n) => new SymbolicCluster(measuredHotStuff, n),
   skeleton: (n) => new HotStuffSkeleton(n, 3),
 };
 const aggregates: Compared = {
+  protocol: 'hotstuff',
   core: (n) => new SymbolicCluster(measuredAggregates, n),
   skeleton: (n) => new HotStuffSkeleton(n, 3),
 };
 const jolteon: Compared = {
+  protocol: 'jolteon',
   core: (n) => new SymbolicCluster(measuredJolteon, n),
   skeleton: (n) => new HotStuffSkeleton(n, 2),
 };
-const basic: Compared = { core: (n) => new SymbolicCluster(measuredBasic, n), skeleton: null };
+const basic: Compared = {
+  protocol: 'basichotstuff',
+  core: (n) => new SymbolicCluster(measuredBasic, n),
+  skeleton: null,
+};
 
 const tendermint: Compared = {
+  protocol: 'tendermint',
   core: (n) => new SymbolicCluster(measuredTendermint, n),
   skeleton: null,
 };
@@ -58,54 +68,51 @@ const batches: Load = { batch: 64, inFlight: 1 };
 /** A block of a chain is committed by later blocks. With fewer batches in flight, some of these would be empty. */
 const chainedBatches: Load = { batch: 64, inFlight: 8 };
 
-export async function measurePbft(options: BenchOptions): Promise<Row[]> {
-  const rows: Row[] = [];
+export async function* measurePbft(options: BenchOptions): AsyncGenerator<Row> {
+  if (!options.includes('pbft')) return;
   for (const n of [4, 7]) {
-    rows.push(await compare(pbft, { n, load: 'one request each', how: single }, options));
-    rows.push(await compare(pbft, { n, load: 'batches of 64', how: batches }, options));
+    yield await compare(pbft, { n, load: 'one request each', how: single }, options);
+    yield await compare(pbft, { n, load: 'batches of 64', how: batches }, options);
   }
-  return rows;
 }
 
 /**
  * The number of messages is linear. With aggregates, the cost of a block divided by n must therefore stay constant.
  * With lists of votes it grows, because a certificate grows with n and all replicas read it.
  */
-export async function measureHotStuff(options: BenchOptions): Promise<Row[]> {
-  const rows: Row[] = [];
-  const add = async (name: string, compared: Compared, kind: Kind): Promise<void> => {
-    rows.push({ 'rule set': name, ...(await compare(compared, kind, options)) });
-  };
-  for (const n of [4, 7, 16, 31]) {
-    await add('chained', chained, { n, load: 'one request each', how: single });
-    await add('with aggregates', aggregates, { n, load: 'one request each', how: single });
+export async function* measureHotStuff(options: BenchOptions): AsyncGenerator<Row> {
+  async function* measure(name: string, compared: Compared, kind: Kind): AsyncGenerator<Row> {
+    if (!options.includes(compared.protocol)) return;
+    yield { 'rule set': name, ...(await compare(compared, kind, options)) };
   }
-  await add('chained', chained, { n: 4, load: 'batches of 64', how: chainedBatches });
-  await add('Jolteon', jolteon, { n: 4, load: 'one request each', how: single });
-  await add('basic', basic, { n: 4, load: 'one request each', how: single });
-  return rows;
+  for (const n of [4, 7, 16, 31]) {
+    yield* measure('chained', chained, { n, load: 'one request each', how: single });
+    yield* measure('with aggregates', aggregates, { n, load: 'one request each', how: single });
+  }
+  yield* measure('chained', chained, { n: 4, load: 'batches of 64', how: chainedBatches });
+  yield* measure('Jolteon', jolteon, { n: 4, load: 'one request each', how: single });
+  yield* measure('basic', basic, { n: 4, load: 'one request each', how: single });
 }
 
 /** The protocols for liars side by side, under the same load. */
-export async function measureByzantine(options: BenchOptions): Promise<Row[]> {
-  const rows: Row[] = [];
+export async function* measureByzantine(options: BenchOptions): AsyncGenerator<Row> {
   for (const n of [4, 7, 10]) {
-    for (const [protocol, { core }] of Object.entries({ pbft, tendermint, hotstuff: chained })) {
+    for (const { protocol, core } of [pbft, tendermint, chained]) {
+      if (!options.includes(protocol)) continue;
       const kind = { n, load: 'one request each', how: single };
-      const row = Object.entries(await compare({ core, skeleton: null }, kind, options));
-      const sent =
-        protocolNamed(protocol as ProtocolName).counts?.formulas[0]?.perDecision(n) ?? {};
+      const row = Object.entries(await compare({ protocol, core, skeleton: null }, kind, options));
+      const sent = protocolNamed(protocol).counts?.formulas[0]?.perDecision(n) ?? {};
       const formula = Object.values(sent).reduce((sum, count) => sum + count, 0);
       const figures = Object.fromEntries(row.filter(([, figure]) => figure !== ''));
-      rows.push({ protocol, ...figures, 'messages/decision in theory': formula });
+      yield { protocol, ...figures, 'messages/decision in theory': formula };
     }
   }
-  return rows;
 }
 
 /** A slot takes ten times the messages of PBFT or more, so there is one for each 200 commands. */
-export async function measureHoneyBadger({ repeat, commands }: BenchOptions): Promise<Row[]> {
-  const rows: Row[] = [];
+export async function* measureHoneyBadger(options: BenchOptions): AsyncGenerator<Row> {
+  const protocol = 'honeybadger';
+  if (!options.includes(protocol)) return;
   for (const switches of [[], ['real-coins']]) {
     const core: Make = (n) => new SymbolicCluster({ ...measuredBadger, switches }, n);
     for (const kind of [
@@ -114,12 +121,11 @@ export async function measureHoneyBadger({ repeat, commands }: BenchOptions): Pr
       { n: 7, load: 'one request each', how: single },
     ]) {
       const { batch } = kind.how;
-      const options = { repeat, commands: Math.ceil(commands / 200) * batch };
-      const row = await compare({ core, skeleton: null }, kind, options, 400 * batch);
-      rows.push({ switches: switches.join(), ...row });
+      const fewer = { ...options, commands: Math.ceil(options.commands / 200) * batch };
+      const row = await compare({ protocol, core, skeleton: null }, kind, fewer, 400 * batch);
+      yield { switches: switches.join(), ...row };
     }
   }
-  return rows;
 }
 
 /** Commands times replicas until V8 has compiled the measured code. */
@@ -132,16 +138,19 @@ interface Kind {
 }
 
 async function compare(
-  { core, skeleton }: Compared,
+  { protocol, core, skeleton }: Compared,
   { n, load, how }: Kind,
-  { repeat, commands }: BenchOptions,
+  { repeat, commands, progress }: BenchOptions,
   warming = warmUp,
 ): Promise<Row> {
   const cores: Decision[] = [];
   const skeletons: Decision[] = [];
+  const title = `${protocol}, n = ${n}, ${load}`;
+  progress(`${title}, warming up`);
   await costOfDecision(core(n), warming / n, how);
   if (skeleton) await costOfDecision(skeleton(n), warming / n, how);
   for (let i = 0; i < repeat; i++) {
+    progress(`${title}, repetition ${i + 1} of ${repeat}`);
     const cost = await costOfDecision(core(n), commands, how);
     const bare = skeleton && (await costOfDecision(skeleton(n), commands, how));
     cores.push(cost);

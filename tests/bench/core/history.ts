@@ -4,7 +4,7 @@ import { runInNewContext } from 'node:vm';
 import { PictureHistory } from '#ui/screens/room/history.ts';
 import { pictureAt } from '#ui/cluster/time/run.ts';
 import { busyRoom, linesOf } from '../../ui/cluster/time/busy-room.ts';
-import type { Row } from './measure.ts';
+import type { BenchOptions, Row } from './measure.ts';
 
 setFlagsFromString('--expose-gc');
 const collect = runInNewContext('gc') as () => void;
@@ -17,36 +17,39 @@ function heapMB(): number {
   return process.memoryUsage().heapUsed / 1e6;
 }
 
-export function measureHistory(): Row[] {
+export function* measureHistory({ progress }: BenchOptions): Generator<Row> {
   // Replicas of a large room report less often.
-  return (
-    [
-      [5, 250],
-      [31, 2_000],
-    ] as const
-  ).map(([seats, everyMs]): Row => {
-    const before = heapMB();
-    const history = new PictureHistory();
-    const events = linesOf(2_000, 1_000);
-    const span = hours * 3_600_000;
-    let keepingMs = 0;
-    for (let at = 0; at < span; at += everyMs) {
-      const view = { ...busyRoom(at / everyMs, seats), events };
-      const begun = performance.now();
-      history.keep(view, at, { all: at });
-      keepingMs += performance.now() - begun;
-    }
-    const { run } = history;
-    const memory = heapMB() - before;
-    const asked = performance.now();
-    for (let i = 0; i < jumps; i++) pictureAt(run, (i / jumps) * span);
-    return {
-      seats,
-      pictures: run.moments.length,
-      'minutes back': Math.round((span - (run.moments[0]?.at ?? 0)) / 60_000),
-      MB: Number(memory.toFixed(1)),
-      'ms to keep one': Number(((keepingMs * everyMs) / span).toFixed(2)),
-      'ms to find one': Number(((performance.now() - asked) / jumps).toFixed(3)),
-    };
-  });
+  for (const [seats, everyMs] of [
+    [5, 250],
+    [31, 2_000],
+  ] as const) {
+    progress(`${seats} seats`);
+    yield rowOf(seats, everyMs);
+  }
+}
+
+function rowOf(seats: number, everyMs: number): Row {
+  const before = heapMB();
+  const history = new PictureHistory();
+  const events = linesOf(2_000, 1_000);
+  const span = hours * 3_600_000;
+  let keepingMs = 0;
+  for (let at = 0; at < span; at += everyMs) {
+    const view = { ...busyRoom(at / everyMs, seats), events };
+    const begun = performance.now();
+    history.keep(view, at, { all: at });
+    keepingMs += performance.now() - begun;
+  }
+  const { run } = history;
+  const memory = heapMB() - before;
+  const asked = performance.now();
+  for (let i = 0; i < jumps; i++) pictureAt(run, (i / jumps) * span);
+  return {
+    seats,
+    pictures: run.moments.length,
+    'minutes back': Math.round((span - (run.moments[0]?.at ?? 0)) / 60_000),
+    MB: Number(memory.toFixed(1)),
+    'ms to keep one': Number(((keepingMs * everyMs) / span).toFixed(2)),
+    'ms to find one': Number(((performance.now() - asked) / jumps).toFixed(3)),
+  };
 }

@@ -6,7 +6,7 @@ import { judgeFiles } from '#features/own-code/judge/judge.ts';
 import { loadSandbox } from '#runtime/sandbox/sandbox.ts';
 import { rightFiles } from '../../features/own-code/judge/files/index.ts';
 import { changesIn, draw, type Change } from '../../mutate/changes.ts';
-import type { Row } from './measure.ts';
+import type { BenchOptions, Row } from './measure.ts';
 
 const drawn = 100;
 const shownCharacters = 50;
@@ -26,18 +26,16 @@ function withChange({ file, location: { start }, before, after }: Change): strin
 
 const brief = (code: string): string => code.replace(/\s+/g, ' ').slice(0, shownCharacters);
 
-export async function measureJudgeMutants(): Promise<Row[]> {
+export async function* measureJudgeMutants({ progress }: BenchOptions): AsyncGenerator<Row> {
   const sandbox = await loadSandbox();
   const { changes } = await changesIn([...sources.keys()], sourceOf);
-  const passing = draw(changes, drawn, 1).filter(
-    (change) => !judgeFiles(sandbox, [withChange(change)]).failure,
-  );
-  return [
-    ...passing.map(({ file, location, before, after }) => ({
-      passes: `${file}:${location.start.line + 1}`,
-      with: brief(after),
-      for: brief(before),
-    })),
-    { passes: `${passing.length} of ${drawn}, drawn from ${changes.length}` },
-  ];
+  let passing = 0;
+  for (const [i, change] of draw(changes, drawn, 1).entries()) {
+    progress(`change ${i + 1} of ${drawn}`);
+    if (judgeFiles(sandbox, [withChange(change)]).failure) continue;
+    passing++;
+    const { file, location, before, after } = change;
+    yield { passes: `${file}:${location.start.line + 1}`, with: brief(after), for: brief(before) };
+  }
+  yield { passes: `${passing} of ${drawn}, drawn from ${changes.length}` };
 }

@@ -3,7 +3,7 @@ import { judgeFiles } from '#features/own-code/judge/judge.ts';
 import { loadSandbox } from '#runtime/sandbox/sandbox.ts';
 import type { Sandbox } from '#protocols/shared/contract/sandbox.ts';
 import { rightFiles, wrongFiles } from '../../features/own-code/judge/files/index.ts';
-import type { Row } from './measure.ts';
+import type { BenchOptions, Row } from './measure.ts';
 
 function timedVerdict(sandbox: Sandbox, sources: readonly string[]) {
   const start = performance.now();
@@ -22,26 +22,22 @@ const quantile = (figures: readonly number[], share: number): number =>
   figures.toSorted((a, b) => a - b)[Math.ceil(share * figures.length) - 1] ?? NaN;
 
 const row = (figure: string, measured: number, target: number | string): Row => ({
-  figure,
   measured: Number(measured.toFixed(1)),
   target,
+  figure,
 });
 
-export async function measureJudge(): Promise<Row[]> {
+export async function* measureJudge({ progress }: BenchOptions): AsyncGenerator<Row> {
   const sandbox = await loadSandbox();
-  const wrong = wrongFiles.map((file) => {
+  const wrong = wrongFiles.map((file, i) => {
+    progress(`wrong file ${i + 1} of ${wrongFiles.length}`);
     const verdict = timedVerdict(sandbox, [file.source]);
     return { ...file, ...verdict, steps: verdict.failure?.film.steps.length ?? Infinity };
   });
-  const right = rightFiles.map(({ source }) => timedVerdict(sandbox, [source]));
-  const mixed = timedVerdict(
-    sandbox,
-    rightFiles.map(({ source }) => source),
-  );
   const votes = wrong.filter(({ isAboutVotes }) => isAboutVotes).map(({ steps }) => steps);
   const others = wrong.filter(({ isAboutVotes }) => !isAboutVotes).map(({ steps }) => steps);
   const misplaced = wrong.filter(({ failure, stage }) => failure?.stage !== stage);
-  return [
+  yield* [
     row('wrong files that fail', wrong.filter(({ failure }) => failure).length, wrong.length),
     row('… at the stage of their mistake', wrong.length - misplaced.length, wrong.length),
     ...misplaced.map(({ name, failure, stage }) =>
@@ -66,6 +62,17 @@ export async function measureJudge(): Promise<Row[]> {
       ),
       '',
     ),
+  ];
+  const right = rightFiles.map(({ source }, i) => {
+    progress(`right file ${i + 1} of ${rightFiles.length}`);
+    return timedVerdict(sandbox, [source]);
+  });
+  progress('all right files in one cluster');
+  const mixed = timedVerdict(
+    sandbox,
+    rightFiles.map(({ source }) => source),
+  );
+  yield* [
     row('right files that pass', right.filter(({ failure }) => !failure).length, right.length),
     row('… all in one cluster', mixed.failure ? 0 : 1, 1),
     row(

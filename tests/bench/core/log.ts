@@ -12,9 +12,11 @@ const lengths = [1_000, 100_000, 1_000_000];
 const load = { batch: 64, inFlight: 1 };
 const measured = 64 * 300;
 
-export async function measureLog({ repeat }: BenchOptions): Promise<Row[]> {
+export async function* measureLog(options: BenchOptions): AsyncGenerator<Row> {
+  if (!options.includes('raft')) return;
   // One cluster for each length, filled before the measurement.
   const clusters = lengths.map((length) => {
+    options.progress(`filling a log of ${length} entries`);
     const cluster = new SynodCluster(3, {
       ...raft,
       create: (context) => createReplica(context, { ...rules, isSnapshotDue: () => false }),
@@ -27,8 +29,8 @@ export async function measureLog({ repeat }: BenchOptions): Promise<Row[]> {
   const figures = Object.fromEntries(
     clusters.map((cluster, i) => [String(lengths[i]), cost(cluster)]),
   );
-  const all = await interleaved(repeat, figures);
-  return lengths.map((length) => ({
+  const all = await interleaved(options, 'commits', figures);
+  yield* lengths.map((length) => ({
     'log length': length,
     'µs per entry': Number(median(all[String(length)] ?? []).toFixed(2)),
   }));

@@ -3,6 +3,10 @@
 export interface BenchOptions {
   readonly repeat: number;
   readonly commands: number;
+  /** Whether the protocol with this name in the registry is to be measured. */
+  includes(protocol: string): boolean;
+  /** Says what is measured next. Call it outside the measured time. */
+  progress(step: string): void;
 }
 
 /** One line of a table: figures by name. */
@@ -24,10 +28,12 @@ export function seconds(run: () => void): number {
 
 /**
  * Measures each of `figures` once per repetition, so that other work on the machine affects all of them equally.
+ * @param title what the figures have in common, for the progress
  * @returns the figures of all repetitions, by name
  */
 export async function interleaved<Name extends string>(
-  repeat: number,
+  { repeat, progress }: BenchOptions,
+  title: string,
   figures: Readonly<Record<Name, () => number | Promise<number>>>,
 ): Promise<Record<Name, number[]>> {
   const names = Object.keys(figures) as Name[];
@@ -35,7 +41,12 @@ export async function interleaved<Name extends string>(
     Name,
     number[]
   >;
-  for (let i = 0; i < repeat; i++) for (const name of names) all[name].push(await figures[name]());
+  for (let round = 1; round <= repeat; round++) {
+    for (const name of names) {
+      progress(`${title}, repetition ${round} of ${repeat}, ${name}`);
+      all[name].push(await figures[name]());
+    }
+  }
   return all;
 }
 

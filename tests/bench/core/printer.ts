@@ -9,7 +9,7 @@ import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import type { ClientCall } from '#runtime/simulator/clients.ts';
 import { SimulatedPrinting } from '#features/printer/simulation/printing.ts';
 import { Simulation } from '#runtime/simulator/simulation.ts';
-import type { Row } from './measure.ts';
+import type { BenchOptions, Row } from './measure.ts';
 
 const people = 30;
 const warmUpTicks = 8_000;
@@ -63,8 +63,7 @@ function handovers(calls: readonly ClientCall[]): readonly number[] {
   });
 }
 
-export async function measurePrinter(): Promise<Row[]> {
-  const rows: Row[] = [];
+export async function* measurePrinter({ includes, progress }: BenchOptions): AsyncGenerator<Row> {
   const writes = (calls: readonly ClientCall[]): number =>
     mean(calls.filter(({ command }) => command.op === 'put').map(took));
   for (const [protocol, seats] of [
@@ -73,10 +72,12 @@ export async function measurePrinter(): Promise<Row[]> {
     ['pbft', 4],
     ['pbft', 7],
   ] as const) {
+    if (!includes(protocol)) continue;
+    progress(`${protocol}, ${seats} seats`);
     const commit = writes((await run(protocol, seats, 'idle')).calls);
     const { calls, ttl } = await run(protocol, seats, 'printing');
     const free = handovers(calls);
-    rows.push({
+    yield {
       protocol,
       seats,
       'commit ms': Math.round(commit),
@@ -85,7 +86,6 @@ export async function measurePrinter(): Promise<Row[]> {
       'free ms, longest': Math.max(...free),
       'target: 3 commits + T/10': Math.round(3 * commit + ttl / 10),
       'other writes, times as long (2)': Number((writes(calls) / commit).toFixed(2)),
-    });
+    };
   }
-  return rows;
 }

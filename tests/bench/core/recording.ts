@@ -6,9 +6,10 @@ import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
 import { livesOf, stepsOf } from '../../protocols/fixtures/lives.ts';
 import { costOf, interleaved, median, type BenchOptions, type Row } from './measure.ts';
 
-export async function measureRecording({ repeat }: BenchOptions): Promise<Row[]> {
-  const rows: Row[] = [];
+export async function* measureRecording(options: BenchOptions): AsyncGenerator<Row> {
   for (const protocol of ['raft', 'pbft', 'hotstuff'] as const) {
+    if (!options.includes(protocol)) continue;
+    options.progress(`${protocol}, simulating the steps`);
     const harness = harnessOf(protocol);
     const lives = [1, 2, 3, 4].flatMap((seed) => livesOf(harness, seed));
     const all = lives.map(({ born, text }) => ({ born, steps: stepsOf({ born, text }) }));
@@ -31,13 +32,15 @@ export async function measureRecording({ repeat }: BenchOptions): Promise<Row[]>
       };
       return ((await costOf(run)).processors / count) * 1e6;
     };
-    const times = await interleaved(repeat, { plain: cost(false), recorded: cost(true) });
-    rows.push({
+    const times = await interleaved(options, protocol, {
+      plain: cost(false),
+      recorded: cost(true),
+    });
+    yield {
       protocol,
       'step µs': Number(median(times.plain).toFixed(1)),
       'recorded µs': Number(median(times.recorded).toFixed(1)),
       'bytes each': Math.round(bytes / count),
-    });
+    };
   }
-  return rows;
 }

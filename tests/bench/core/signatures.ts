@@ -8,13 +8,14 @@ import { signatureCosts, type SignatureCosts } from './signature-costs.ts';
 
 const times = 300;
 
-export async function measureSignatures({ repeat }: BenchOptions): Promise<Row[]> {
+export async function* measureSignatures({ repeat, progress }: BenchOptions): AsyncGenerator<Row> {
   const inNode: SignatureCosts[] = [];
   const inWorker: SignatureCosts[] = [];
   const browser = chromiumLaunch.executablePath ? await chromium.launch(chromiumLaunch) : null;
   const page = browser && (await pageWithWorker(await browser.newPage()));
   // The first round warms up.
   for (let i = 0; i <= repeat; i++) {
+    progress(i === 0 ? 'warming up' : `repetition ${i} of ${repeat}`);
     const node = await signatureCosts(times);
     const worker = page && (await costsIn(page));
     if (i === 0) continue;
@@ -24,7 +25,7 @@ export async function measureSignatures({ repeat }: BenchOptions): Promise<Row[]
   await browser?.close();
   const figure = (all: readonly SignatureCosts[], name: string) =>
     Number(median(all.map((costs) => costs[name] ?? NaN)).toFixed(2));
-  return Object.keys(inNode[0] ?? {}).map((name) => ({
+  yield* Object.keys(inNode[0] ?? {}).map((name) => ({
     signature: name,
     'Node µs': figure(inNode, name),
     'Chromium worker µs': figure(inWorker, name),

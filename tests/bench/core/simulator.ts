@@ -6,9 +6,9 @@ import { interleaved, median, ratio, seconds, type BenchOptions, type Row } from
 const seeds = 12;
 const eventsMax = 20_000;
 
-export async function measureSimulator({ repeat }: BenchOptions): Promise<Row[]> {
+export async function* measureSimulator(options: BenchOptions): AsyncGenerator<Row> {
+  if (!options.includes('raft')) return;
   const harness = harnessOf('raft');
-  const rows: Row[] = [];
   for (const nodes of [3, 5]) {
     /** Both cases use the same seeds, and so have the same events. */
     const perSecond = (checkers: 'on' | 'off') => () => {
@@ -23,14 +23,14 @@ export async function measureSimulator({ repeat }: BenchOptions): Promise<Row[]>
     };
     const on = perSecond('on');
     const off = perSecond('off');
+    options.progress(`n = ${nodes}, warming up`);
     for (const warm of [on, off]) warm();
-    const all = await interleaved(repeat, { on, off });
-    rows.push({
+    const all = await interleaved(options, `n = ${nodes}`, { on, off });
+    yield {
       n: nodes,
       'events/s, checked': median(all.on),
       'events/s, unchecked': median(all.off),
       'checked : unchecked': Number(ratio(all.on, all.off).toFixed(2)),
-    });
+    };
   }
-  return rows;
 }

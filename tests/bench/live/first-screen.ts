@@ -2,7 +2,7 @@
 import { chromium, type Browser } from '@playwright/test';
 import { loadOf } from '../../e2e/helpers/first-screen.ts';
 import { chromiumLaunch } from '../../setup/chromium.ts';
-import { median, type Row } from './rounds.ts';
+import { median, type Rounds, type Row } from './rounds.ts';
 
 const bytesPerSecond = 1_600_000 / 8;
 
@@ -24,14 +24,18 @@ async function scan(browser: Browser, url: string, knownName: string) {
   return load;
 }
 
-export async function firstScreen(localUrl: string, repeat: number): Promise<Row> {
+export async function firstScreen(
+  localUrl: string,
+  { repeat, done }: Pick<Rounds, 'repeat' | 'done'>,
+): Promise<Row> {
   // Not localhost: over plain http a phone gets gzip, not the smaller Brotli.
   const url = localUrl.replace('localhost', 'synod.test');
   const args = [...(chromiumLaunch.args ?? []), '--host-resolver-rules=MAP synod.test 127.0.0.1'];
   const browser = await chromium.launch({ ...chromiumLaunch, args });
   const rounds = [];
-  for (let i = 0; i < repeat; i++) {
+  for (let round = 1; round <= repeat; round++) {
     rounds.push({ early: await scan(browser, url, ''), late: await scan(browser, url, 'Ana') });
+    done(round);
   }
   await browser.close();
   return {

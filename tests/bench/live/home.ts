@@ -2,10 +2,13 @@
 import { chromium } from '@playwright/test';
 import { chromiumLaunch } from '../../setup/chromium.ts';
 import { percentEach } from './idle.ts';
-import { median, type Row } from './rounds.ts';
+import { median, type Rounds, type Row } from './rounds.ts';
 
 /** While its cluster runs, after a minute without input, and while the cluster is out of sight. */
-export async function home(url: string, repeat: number): Promise<Row> {
+export async function home(
+  url: string,
+  { repeat, done }: Pick<Rounds, 'repeat' | 'done'>,
+): Promise<Row> {
   const browser = await chromium.launch(chromiumLaunch);
   // The copy for use without a network is made once, and is no part of a tab's steady cost.
   const page = await browser.newPage({
@@ -23,6 +26,7 @@ export async function home(url: string, repeat: number): Promise<Row> {
     await page.keyboard.press('End');
     await rests.waitFor();
     figures.unseen.push(await percentEach([page]));
+    done(round);
   }
   await browser.close();
   return {

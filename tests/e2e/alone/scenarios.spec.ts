@@ -93,7 +93,15 @@ test('Figure 8 (d) by hand: the checker objects only without the rule, and a lin
   await expectAccessible(page);
   const saved = page.waitForEvent('download');
   await press(lever(page, 'Save as a script'));
-  const args = ['run', '--silent', 'simulate', '--', '--script', await (await saved).path()];
+  const args = [
+    'run',
+    '--silent',
+    'synod',
+    '--',
+    'simulate',
+    '--script',
+    await (await saved).path(),
+  ];
   expect(spawnSync('npm', args, { encoding: 'utf8' }).stdout).toContain('lacks committed entry 1');
   await page.keyboard.press('Escape');
 

@@ -138,11 +138,11 @@ export interface Verified {
   readonly lines: number;
 }
 
-/** Saves the transcript from the screen of `page` and has `npm run verify` check it. */
+/** Saves the transcript from the screen of `page` and has `npm run synod -- verify` check it. */
 export async function verifyTranscript(page: Page): Promise<Verified> {
   const path = await saveTranscript(page);
   const lines = readFileSync(path, 'utf8').trimEnd().split('\n').length;
-  const { status, stdout } = spawnSync('npm', ['run', '--silent', 'verify', '--', path], {
+  const { status, stdout } = spawnSync('npm', ['run', '--silent', 'synod', '--', 'verify', path], {
     encoding: 'utf8',
   });
   return { status, report: stdout, lines };

@@ -78,7 +78,9 @@ test('a room with a student’s draft commits, and its saved run plays only afte
 
   const file = await saveRun(page);
   await page.goto('about:blank');
-  const command = spawnSync('npm', ['run', '-s', 'replay', '--', file], { encoding: 'utf8' });
+  const command = spawnSync('npm', ['run', '-s', 'synod', '--', 'replay', file], {
+    encoding: 'utf8',
+  });
   expect(command.stdout).toMatch(/3 recordings: every effect and every write is equal/);
 
   const engines: string[] = [];

@@ -23,7 +23,7 @@ import { events, expectStanding, nodes } from '../helpers/screen.ts';
 
 function replay(file: string) {
   const options = { encoding: 'utf8' } as const;
-  return spawnSync('npm', ['run', '--silent', 'replay', '--', file], options);
+  return spawnSync('npm', ['run', '--silent', 'synod', '--', 'replay', file], options);
 }
 
 /** Ben crashes and restarts, in a room of PBFT with Ana and two bots. Resolves to the file that Ana saves. */

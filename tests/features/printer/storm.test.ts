@@ -1,4 +1,4 @@
-/** The invariants under random faults, and the planted bugs. `npm run printer` runs more of the same. */
+/** The invariants under random faults, and the planted bugs. `npm run lab -- fuzz-printer` runs more of the same. */
 import { expect, test } from 'vitest';
 import { printingBugs } from '#features/printer/simulation/bugs.ts';
 import { runStorm } from '#features/printer/simulation/storm.ts';

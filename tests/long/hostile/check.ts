@@ -9,7 +9,7 @@ import { schemasOf, table, type ContentType } from '#runtime/room/guard/table.ts
 import { pageScript } from '../../setup/page-script.ts';
 import { LongBrowser } from '../browser.ts';
 import { besideFlood } from '../flood.ts';
-import type { LongOptions } from '../main.ts';
+import type { LongOptions } from '../options.ts';
 import { Random } from '../random.ts';
 import type { Report } from '../report.ts';
 import { sleep } from '../tab.ts';
@@ -25,6 +25,8 @@ import {
   type HostileRoom,
 } from './room.ts';
 
+type AttackOptions = LongOptions<'minutes' | 'profile' | 'seed'>;
+
 const protocols: readonly ProtocolName[] = ['raft', 'pbft'];
 /** The tabs write for this long before their memory is first measured. */
 const warmUpMs = 10_000;
@@ -39,16 +41,23 @@ const floods: readonly { readonly at: number; readonly by: readonly Standing[] }
 const floodMs = 5_000;
 const growthMBMax = 100;
 
-export async function hostile(options: LongOptions, report: Report): Promise<void> {
+export async function hostile(
+  options: AttackOptions & LongOptions<'runs', 'protocol'>,
+  report: Report,
+): Promise<void> {
   const script = await pageScript(fileURLToPath(new URL('page.ts', import.meta.url)));
-  if (protocols.includes(options.protocol)) return attackRoom(options, script, report);
-  for (const protocol of protocols) await attackRoom({ ...options, protocol }, script, report);
-  await besideFlood(options, report);
+  for (const protocol of options.protocol ? [options.protocol] : protocols) {
+    await attackRoom({ ...options, protocol }, script, report);
+  }
+  if (!options.protocol) await besideFlood(options, report);
 }
 
-async function attackRoom(options: LongOptions, script: string, report: Report): Promise<void> {
-  const { protocol, minutes, seed } = options;
-  const profile = options.isProfileGiven ? options.profile : 'wifi';
+async function attackRoom(
+  options: AttackOptions & LongOptions<'protocol'>,
+  script: string,
+  report: Report,
+): Promise<void> {
+  const { protocol, minutes, profile, seed } = options;
   report.figure(
     protocol,
     `${minutes} min at the pace ${profile}; three honest seats, one honest watcher`,

@@ -1,4 +1,4 @@
-/** The generator of `npm run long -- hostile` covers the table, also when the table gets a new row. */
+/** The generator of `npm run lab -- stress hostile` covers the table, also when the table gets a new row. */
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { limits } from '#protocols/shared/contract/limits.ts';

@@ -17,10 +17,11 @@ export interface SeedOutcome extends Pick<RoomRun, 'recovered' | 'digest'> {
   readonly failure: readonly string[] | null;
 }
 
-export async function outcomeOf(
-  seed: number,
-  options: SeedOptions & { readonly shrinks: boolean },
-): Promise<SeedOutcome> {
+export interface CampaignOptions extends SeedOptions {
+  readonly shrinks: boolean;
+}
+
+export async function outcomeOf(seed: number, options: CampaignOptions): Promise<SeedOutcome> {
   const { happened, ...run } = await playSeed(seed, options);
   const { recovered, digest, reached, plan } = run;
   const failure = run.failure && failureLines(options.shrinks ? await shrink(run) : run);
@@ -29,7 +30,7 @@ export async function outcomeOf(
 }
 
 export function failureLines({ failure, plan }: RoomRun): readonly string[] {
-  const command = `npm run rooms -- --verbose --plan "${textOfPlan(plan)}"`;
+  const command = `npm run lab -- fuzz-rooms --verbose --plan "${textOfPlan(plan)}"`;
   return [...(failure?.message.split('\n') ?? []), command];
 }
 

@@ -8,7 +8,7 @@ import {
 import { Random } from '#runtime/simulator/random.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { BadArguments } from '#cli/command.ts';
-import { integer, oneOf } from '#cli/command-line.ts';
+import { integer, oneOf } from '#cli/options.ts';
 import { personNames, type RoomSetup } from '../classroom.ts';
 import { plainDevice, type DeviceTraits } from '../world/device.ts';
 import { drawTraits } from './acts/devices.ts';

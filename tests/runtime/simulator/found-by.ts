@@ -3,7 +3,7 @@ import type { ProtocolName } from '#protocols/registry.ts';
 
 /**
  * The id of an invariant or a rule. With `seed`, the hunt with random faults starts there instead of at 1, only to save
- * time: `npm run bugs` prints the seed.
+ * time: `npm run synod -- bugs` prints the seed.
  */
 type FoundBy = string | { readonly by: string; readonly seed: number };
 

@@ -5,7 +5,7 @@ import type { Script, ScriptStep } from '#protocols/shared/checking/schedule.ts'
 import { protocolNames } from '#protocols/registry.ts';
 import { hunt } from '#runtime/simulator/bug-lab.ts';
 import { campaign } from '#runtime/simulator/campaign.ts';
-import { simulateArguments } from '#cli/simulation/arguments.ts';
+import { parseSimulate } from '../../cli/parse.ts';
 import { figuresOf, reportOf } from '#cli/simulation/report.ts';
 import { tacticNames, type Tactic } from '#runtime/simulator/faults/tactics/strategy.ts';
 import type { Transit } from '#runtime/simulator/packets.ts';
@@ -95,7 +95,7 @@ describe('the stale read of a leader that was elected twice', () => {
   test.each(size({ quick: [1], full: [1, 1_001, 2_001] }))(
     'default options find its cause, from seed %i on',
     async (first) => {
-      const { plan } = await simulateArguments(['--seeds', `${first}..${first + 3}`]);
+      const { plan } = await parseSimulate(['--seeds', `${first}..${first + 3}`]);
       const [summary] = campaign({ harness, bug }, plan, () => undefined);
       expect(summary?.failures.map(({ violation }) => violation.id)).toContain('K3');
     },
@@ -122,7 +122,7 @@ describe('the stale read of a leader that was elected twice', () => {
 describe('deep states', () => {
   const took = { cpu: 1, wall: 1 };
   async function campaignOf(...args: string[]) {
-    const told = await simulateArguments([...args, '--mode', 'safety', '--nodes', '3']);
+    const told = await parseSimulate([...args, '--mode', 'safety', '--nodes', '3']);
     const summaries = campaign({ harness: told.harness }, told.plan, () => undefined);
     return {
       ...figuresOf(told, summaries, took),

@@ -1,6 +1,6 @@
 /** The report names the faults and delays under which a protocol keeps its promises. */
 import { expect, test } from 'vitest';
-import { simulateArguments } from '#cli/simulation/arguments.ts';
+import { parseSimulate } from '../../cli/parse.ts';
 import { reportOf } from '#cli/simulation/report.ts';
 import { emptySummary } from '#runtime/simulator/summary.ts';
 
@@ -11,11 +11,11 @@ test.each([
   ['benor', 6, /2 of 6 may crash, none may lie.*; asynchronous.*probability 1/],
   ['benor --switches byzantine', 6, /1 of 6 may crash or lie/],
 ])('--protocol %s', async (rest, n, model) => {
-  const told = await simulateArguments(`--nodes ${n} --protocol ${rest}`.split(' '));
+  const told = await parseSimulate(`--nodes ${n} --protocol ${rest}`.split(' '));
   expect(reportOf(told, [emptySummary(n)], { cpu: 1, wall: 1 }).join('\n')).toMatch(model);
 });
 
 test('a switch can ask for more machines', async () => {
   const args = '--protocol benor --switches byzantine --nodes 5'.split(' ');
-  await expect(simulateArguments(args)).rejects.toThrow('--nodes');
+  await expect(parseSimulate(args)).rejects.toThrow('--nodes');
 });

@@ -4,7 +4,7 @@ import { Chaos } from '#runtime/simulator/faults/chaos.ts';
 import { Healing } from '#runtime/simulator/faults/healing.ts';
 import { campaign } from '#runtime/simulator/campaign.ts';
 import { figuresOf, reportOf } from '#cli/simulation/report.ts';
-import { simulateArguments } from '#cli/simulation/arguments.ts';
+import { parseSimulate } from '../../cli/parse.ts';
 import { replicaNumbered } from '#runtime/simulator/machine.ts';
 import type { Mode } from '#runtime/simulator/run.ts';
 import { drawSwarm, recoverable } from '#runtime/simulator/faults/swarm.ts';
@@ -115,7 +115,7 @@ if (isFullSize) {
 
 if (isFullSize) {
   test('snapshots and membership changes are counted in text and in JSON', async () => {
-    const told = await simulateArguments(['--nodes', '5', '--seeds', '1..8', '--events', '5000']);
+    const told = await parseSimulate(['--nodes', '5', '--seeds', '1..8', '--events', '5000']);
     const summaries = campaign({ harness }, told.plan, () => {});
     const [summary] = summaries;
     const { memberships, snapshotsTaken, snapshotsInstalled } = summary ?? {};

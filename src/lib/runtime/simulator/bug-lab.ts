@@ -10,7 +10,7 @@ export type Finder = 'random faults' | 'a written schedule' | 'the search for li
 
 export interface BugFinding {
   readonly by: Finder;
-  /** The options of `npm run simulate` that repeat the run, or the title of the schedule. */
+  /** The options of `npm run synod -- simulate` that repeat the run, or the title of the schedule. */
   readonly where: string;
   readonly violation: Violation;
 }

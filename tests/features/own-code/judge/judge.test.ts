@@ -1,4 +1,4 @@
-/** The judge against students' files. `npm run bench -- --only judge` plays all runs for every file. */
+/** The judge against students' files. `npm run lab -- bench judge` plays all runs for every file. */
 import { describe, expect, test } from 'vitest';
 import { judgeFiles, filmFile } from '#features/own-code/judge/judge.ts';
 import type { StageNumber } from '#features/own-code/judge/run.ts';

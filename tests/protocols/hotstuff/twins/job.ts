@@ -1,9 +1,11 @@
 /** One process of a campaign: receives seeds, plays them, reports the results, and ends when no more seeds come. */
-import { playTwins } from './campaign.ts';
-import { twinsArguments } from './arguments.ts';
+import type { SeedRange } from '#cli/options.ts';
+import { jobConfig } from '#cli/simulation/jobs.ts';
+import { casts, playTwins } from './campaign.ts';
+import type { TwinsOptions } from './run.ts';
 
-const { among } = twinsArguments(process.argv.slice(2));
+const among = casts[jobConfig<TwinsOptions>().protocol];
 
-process.on('message', (seeds: readonly [number, number]) => {
+process.on('message', (seeds: SeedRange) => {
   process.send?.(playTwins(among, seeds));
 });

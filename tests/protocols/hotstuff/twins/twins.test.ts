@@ -1,4 +1,4 @@
-/** CS30 and longer: Twins in lock step. `npm run twins` plays more of them. */
+/** CS30 and longer: Twins in lock step. `npm run lab -- hotstuff-twins` plays more of them. */
 import { describe, expect, test } from 'vitest';
 import { genesisDigest } from '#protocols/hotstuff/certificates.ts';
 import * as chained from '#protocols/hotstuff/chained.ts';

@@ -22,7 +22,7 @@ export const evidenceOn = (viewer: Person): string[] =>
     .convictions.map(({ kind, name }) => `${kind}: ${name}`)
     .sort();
 
-/** Exports what was signed, as *Save what was signed* does, and checks it as `npm run verify` does. All lines must be valid. */
+/** Exports what was signed, as *Save what was signed* does, and checks it as `npm run synod -- verify` does. All lines must be valid. */
 export async function verifyTranscript(room: Classroom, owner: Person) {
   const { forensics, gossip } = sessionOf(owner);
   let text: string | null = null;

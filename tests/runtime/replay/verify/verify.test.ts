@@ -1,4 +1,4 @@
-/** `npm run verify`: checks a room's export outside the room. */
+/** `npm run synod -- verify`: checks a room's export outside the room. */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -236,7 +236,8 @@ if (isFullSize) {
       const args = [
         '--import',
         '@oxc-node/core/register',
-        'src/cli/verify.ts',
+        'src/cli/synod.ts',
+        'verify',
         lines ? file : join(folder, 'none'),
       ];
       return spawnSync(process.execPath, args, { encoding: 'utf8' });

@@ -1,5 +1,5 @@
 /**
- * One seed of two banks under all faults: those of `npm run simulate` in each cluster, with its liars and tactics and with
+ * One seed of two banks under all faults: those of `npm run synod -- simulate` in each cluster, with its liars and tactics and with
  * bad disks; a way that loses, delays and copies messages; tellers that stall and walk away; phones that reload; and
  * clocks that jump between both ends of their promise. Afterwards it heals all.
  */

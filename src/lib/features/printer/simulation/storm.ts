@@ -1,5 +1,5 @@
 /**
- * One seed of the printer under all faults: those of `npm run simulate` with its liars and tactics, bad disks and clocks,
+ * One seed of the printer under all faults: those of `npm run synod -- simulate` with its liars and tactics, bad disks and clocks,
  * freezes, people who print, fall asleep and reload, slips that are late or lost, and a printer that loses its state.
  * Afterwards it heals all, for LKI4 and LKI6.
  */

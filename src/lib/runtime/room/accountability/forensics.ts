@@ -264,7 +264,7 @@ export class RoomForensics {
     return [...own, ...this.#lostDisks, ...(this.cases?.known() ?? [])];
   }
 
-  /** A transcript of the epoch: lines of JSON for `npm run verify`. `null` in protocols without signed statements. */
+  /** A transcript of the epoch: lines of JSON for `npm run synod -- verify`. `null` in protocols without signed statements. */
   async transcript(signed: SignedCharter): Promise<string | null> {
     const run = this.#run;
     const { cases } = this;

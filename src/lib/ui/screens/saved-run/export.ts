@@ -4,7 +4,7 @@ import { savedRun, type SaveOptions } from '#runtime/room/recording/saved-run.ts
 import type { RoomSession } from '#runtime/room/session.ts';
 import { download } from '#ui/base/kit/download.ts';
 
-/** Saves what was signed in this epoch, for `npm run verify`. Does nothing if the protocol signs nothing. */
+/** Saves what was signed in this epoch, for `npm run synod -- verify`. Does nothing if the protocol signs nothing. */
 export async function saveTranscript({ forensics, gossip, options }: RoomSession): Promise<void> {
   const { newest } = gossip.keeper;
   const text = newest && (await forensics.transcript(newest));
@@ -14,7 +14,7 @@ export async function saveTranscript({ forensics, gossip, options }: RoomSession
   download(file, `synod-${options.code}-epoch-${epoch}.ndjson`);
 }
 
-/** Saves recordings for the page *Rooms* and for `npm run replay`. Resolves to those that are missing. */
+/** Saves recordings for the page *Rooms* and for `npm run synod -- replay`. Resolves to those that are missing. */
 export async function saveRun(
   session: RoomSession,
   options: SaveOptions,

@@ -42,7 +42,7 @@ export const fourCompanies: Lesson = {
   assumes: ['one-liar'],
   notes: {
     belief: 'This needs a blockchain with mining.',
-    talk: 'Save what was signed, and check it with “npm run verify”. What would a chain of hashes add for an auditor?',
+    talk: 'Save what was signed, and check it with “npm run synod -- verify”. What would a chain of hashes add for an auditor?',
   },
   steps: [
     {

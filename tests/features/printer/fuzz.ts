@@ -1,4 +1,4 @@
-/** `npm run printer`: the lock, sessions, watches and the printer under random faults. */
+/** `npm run lab -- fuzz-printer`: the lock, sessions, watches and the printer under random faults. */
 import { hasLog } from '#protocols/shared/contract/protocol.ts';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
 import { printingBugs, type PrintingBug } from '#features/printer/simulation/bugs.ts';
@@ -7,23 +7,24 @@ import {
   type StormOptions,
   type StormOutcome,
 } from '#features/printer/simulation/storm.ts';
-import { integer, oneOf, parsed, range } from './command-line.ts';
-import { runCommand } from './command.ts';
+import { printLines, showProgress } from '#cli/command.ts';
+import { oneOf, type SeedRange } from '#cli/options.ts';
 
-const usage = `Usage: npm run printer -- [options]
+type Plan = Omit<StormOptions, 'seed'> & { readonly seeds: SeedRange };
 
-Lets people print under a lock while all faults strike, and checks LKI1 to LKI6 and the protocol's own invariants.
-
-  --protocol raft  any protocol with a log
-  --nodes 4        replicas
-  --seeds 1..100   one run for each
-  --events 10000   events of one run, before it is healed
-  --bugs           plants each classic bug instead, and prints the first seed that finds it`;
-
-type Plan = Omit<StormOptions, 'seed'> & { readonly seeds: readonly [number, number] };
+interface FuzzOptions {
+  readonly protocol: string;
+  readonly nodes: number;
+  readonly seeds: SeedRange;
+  readonly events: number;
+  readonly bugs?: boolean;
+}
 
 function* runs({ seeds: [first, last], ...options }: Plan): Generator<[number, StormOutcome]> {
-  for (let seed = first; seed <= last; seed++) yield [seed, runStorm({ ...options, seed })];
+  for (let seed = first; seed <= last; seed++) {
+    showProgress(`${options.bug?.name ?? 'run'}: seed ${seed} of ${first}..${last}`);
+    yield [seed, runStorm({ ...options, seed })];
+  }
 }
 
 function check(plan: Plan): number {
@@ -31,14 +32,14 @@ function check(plan: Plan): number {
   const takeovers: number[] = [];
   let violations = 0;
   for (const [seed, { violation, events, counts, takeoverTtls }] of runs(plan)) {
-    if (violation) console.log(`seed ${seed}: ${violation.id}: ${violation.text}`);
+    if (violation) printLines(`seed ${seed}: ${violation.id}: ${violation.text}`);
     if (violation) violations++;
     if (takeoverTtls !== null) takeovers.push(takeoverTtls);
     for (const [name, count] of Object.entries({ runs: 1, events, ...counts })) {
       sums[name] = (sums[name] ?? 0) + count;
     }
   }
-  console.log(`${sums['runs']} runs, ${sums['events']} events under faults, ${violations} violations; ${sums['liars']} replicas lied or forgot
+  printLines(`${sums['runs']} runs, ${sums['events']} events under faults, ${violations} violations; ${sums['liars']} replicas lied or forgot
 ${sums['takes']} takes, of which ${sums['takeovers']} took the lock over
 ${sums['printed']} lines printed, ${sums['refused']} refused by the fence; ${sums['gaps']} gaps in watches
 ${sums['twoHolders']} moments with two holders, which only a bad clock may cause
@@ -50,22 +51,22 @@ ${takeovers.length} runs recovered; there a waiter had the lock after at most ${
 function hunt(plan: Plan, bug: PrintingBug): boolean {
   for (const [seed, { violation }] of runs({ ...plan, bug })) {
     if (violation?.id !== bug.breaks) continue;
-    console.log(`${bug.name.padEnd(22)} seed ${seed}: ${violation.id}: ${violation.text}`);
+    printLines(`${bug.name.padEnd(22)} seed ${seed}: ${violation.id}: ${violation.text}`);
     return true;
   }
-  console.log(`${bug.name.padEnd(22)} SURVIVED`);
+  printLines(`${bug.name.padEnd(22)} SURVIVED`);
   return false;
 }
 
-await runCommand(usage, async (args) => {
-  const given = parsed(args, ['protocol', 'nodes', 'seeds', 'events', 'bugs'], ['bugs']);
+/** Resolves to the exit status. */
+export async function fuzzPrinter(options: FuzzOptions): Promise<number> {
   const withLog = protocolNames.filter((name) => hasLog(protocolNamed(name)));
   const plan = {
-    harness: await protocolNamed(oneOf('--protocol', given.protocol ?? 'raft', withLog)).harness(),
-    nodes: integer('--nodes', given.nodes ?? '4', 1, 29),
-    seeds: range('--seeds', given.seeds ?? '1..100'),
-    eventsMax: integer('--events', given.events ?? '10000', 1, 1e9),
+    harness: await protocolNamed(oneOf('--protocol', options.protocol, withLog)).harness(),
+    nodes: options.nodes,
+    seeds: options.seeds,
+    eventsMax: options.events,
   };
-  if (!given.bugs) return check(plan);
+  if (!options.bugs) return check(plan);
   return printingBugs.filter((bug) => !hunt(plan, bug)).length > 0 ? 1 : 0;
-});
+}

@@ -1,15 +1,10 @@
-/** `npm run attack`: plays CCS1 against the real core, without the CONF phase and with it, on the same coins. */
-import { parsed } from '#cli/command-line.ts';
-import { runCommand } from '#cli/command.ts';
+/** `npm run lab -- coin-attack`: plays CCS1 against the real core, without the CONF phase and with it, on the same coins. */
+import { print, printLines, showProgress } from '#cli/command.ts';
 import { createReplica } from '#protocols/commoncoin/replica.ts';
 import { instances, withoutConf } from '#protocols/commoncoin/setting.ts';
 import { Attack, coinSeries, lassoOf } from '#protocols/commoncoin/testing/attack.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
 import { Random } from '#runtime/simulator/random.ts';
-
-const usage = `Usage: npm run attack
-
-Plays the attack on the common coin (CCS1) against the real core, without the CONF phase and with it.`;
 
 const runs = 200;
 const roundsMax = 40;
@@ -20,36 +15,35 @@ const wordFor = (value: Bit | null): string =>
   (value === null ? '–' : instances.values[value]).padEnd(4);
 
 function printAttack(switches: string[]): void {
-  console.log(switches.length > 0 ? 'Without CONF' : '\nWith CONF');
+  printLines(switches.length > 0 ? 'Without CONF' : '\nWith CONF');
   const shown = new Attack(createReplica, coinsOf(1), switches);
   while (shown.round < roundsShown && !shown.isDecided) {
     const before = shown.estimates.map(wordFor).join(' ');
     const end = shown.play() === null ? ': decided' : '';
-    console.log(
+    print(
       `  round ${shown.round}: they want ${before}, the coin shows ${wordFor(coinsOf(1)(shown.round))}${end}`,
     );
   }
   const decided: number[] = [];
   for (let seed = 1; seed <= runs; seed++) {
+    showProgress(`run ${seed} of ${runs}`);
     const attack = new Attack(createReplica, coinsOf(seed), switches);
     while (attack.round < roundsMax && attack.play() !== null);
     if (attack.isDecided) decided.push(attack.round);
   }
   const mean = decided.reduce((sum, round) => sum + round, 0) / decided.length;
   const after = decided.length > 0 ? `, after ${mean.toFixed(2)} rounds on average` : '';
-  console.log(`  ${decided.length} of ${runs} runs decide within ${roundsMax} rounds${after}`);
+  print(`  ${decided.length} of ${runs} runs decide within ${roundsMax} rounds${after}`);
   for (const [name, coinOf] of Object.entries(coinSeries)) {
     const lasso = lassoOf(createReplica, coinOf, switches);
     const end =
       lasso &&
       `the state after round ${lasso.stem + 1} returns after round ${lasso.stem + 1 + lasso.loop}, so it loops for ever`;
-    console.log(`  coins ${name}: ${end ?? 'no loop, it decides'}`);
+    print(`  coins ${name}: ${end ?? 'no loop, it decides'}`);
   }
 }
 
-await runCommand(usage, (args) => {
-  parsed(args, []);
+export function playCoinAttack(): void {
   printAttack([withoutConf.name]);
   printAttack([]);
-  return 0;
-});
+}

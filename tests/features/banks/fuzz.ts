@@ -1,40 +1,39 @@
-/** `npm run banks`: transfers and audits between two clusters under random faults. */
+/** `npm run lab -- fuzz-banks`: transfers and audits between two clusters under random faults. */
 import { hasLog } from '#protocols/shared/contract/protocol.ts';
 import { bankBugs, type BankBug } from '#features/banks/program/testing/bugs.ts';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
 import { runBankStorm, type BankStormOptions } from '#features/banks/simulation/storm.ts';
-import { integer, oneOf, parsed, range } from './command-line.ts';
-import { runCommand } from './command.ts';
+import { printLines, showProgress } from '#cli/command.ts';
+import { oneOf, type SeedRange } from '#cli/options.ts';
 
-const usage = `Usage: npm run banks -- [options]
+type Plan = Omit<BankStormOptions, 'seed'> & { readonly seeds: SeedRange };
 
-Lets people pay and audit between two clusters while all faults strike, and checks SHI1 to SHI6 and both protocols' own
-invariants.
-
-  --first raft     the first bank: any protocol with a log
-  --second raft    the second bank
-  --nodes 4        replicas of each bank
-  --seeds 1..50    one run for each
-  --events 20000   events of one run, before it is healed
-  --bugs           plants each classic bug instead, and prints the first seed that finds it`;
-
-type Plan = Omit<BankStormOptions, 'seed'> & { readonly seeds: readonly [number, number] };
+interface FuzzOptions {
+  readonly first: string;
+  readonly second: string;
+  readonly nodes: number;
+  readonly seeds: SeedRange;
+  readonly events: number;
+  readonly bugs?: boolean;
+}
 
 function* runs({ seeds: [first, last], ...options }: Plan) {
-  for (let seed = first; seed <= last; seed++)
+  for (let seed = first; seed <= last; seed++) {
+    showProgress(`${options.bug?.name ?? 'run'}: seed ${seed} of ${first}..${last}`);
     yield { seed, ...runBankStorm({ ...options, seed }) };
+  }
 }
 
 function check(plan: Plan): number {
   const sums: Record<string, number> = {};
   for (const { seed, violations, events, counts, isSettled, trustsClocks } of runs(plan)) {
-    for (const { id, text } of violations) console.log(`seed ${seed}: ${id}: ${text}`);
+    for (const { id, text } of violations) printLines(`seed ${seed}: ${id}: ${text}`);
     const facts = { runs: 1, violations: violations.length, events, isSettled, trustsClocks };
     for (const [name, count] of Object.entries({ ...facts, ...counts })) {
       sums[name] = (sums[name] ?? 0) + Number(count);
     }
   }
-  console.log(`${sums['runs']} runs, ${sums['events']} events under faults, ${sums['violations']} violations
+  printLines(`${sums['runs']} runs, ${sums['events']} events under faults, ${sums['violations']} violations
 ${sums['transfers']} transfers: ${sums['paid']} paid, ${sums['aborted']} aborted, and the others got no answer
 ${sums['audits']} audits; the clocks kept their promise in ${sums['trustsClocks']} runs
 in ${sums['isSettled']} runs both banks recovered, so that all holds and balances could be judged`);
@@ -46,24 +45,24 @@ function hunt(plan: Plan, bug: BankBug): boolean {
   for (const { seed, violations } of runs({ ...plan, bug })) {
     const violation = violations.find(({ id }) => id === bug.breaks);
     if (!violation) continue;
-    console.log(`${bug.name.padEnd(24)} seed ${seed}: ${violation.id}: ${violation.text}`);
+    printLines(`${bug.name.padEnd(24)} seed ${seed}: ${violation.id}: ${violation.text}`);
     return true;
   }
-  console.log(`${bug.name.padEnd(24)} SURVIVED`);
+  printLines(`${bug.name.padEnd(24)} SURVIVED`);
   return false;
 }
 
-await runCommand(usage, async (args) => {
-  const given = parsed(args, ['first', 'second', 'nodes', 'seeds', 'events', 'bugs'], ['bugs']);
+/** Resolves to the exit status. */
+export async function fuzzBanks(options: FuzzOptions): Promise<number> {
   const withLog = protocolNames.filter((name) => hasLog(protocolNamed(name)));
   const harnessOf = (bank: 'first' | 'second') =>
-    protocolNamed(oneOf(`--${bank}`, given[bank] ?? 'raft', withLog)).harness();
+    protocolNamed(oneOf(`--${bank}`, options[bank], withLog)).harness();
   const plan: Plan = {
     harnesses: [await harnessOf('first'), await harnessOf('second')],
-    nodes: integer('--nodes', given.nodes ?? '4', 1, 29),
-    seeds: range('--seeds', given.seeds ?? '1..50'),
-    eventsMax: integer('--events', given.events ?? '20000', 1, 1e9),
+    nodes: options.nodes,
+    seeds: options.seeds,
+    eventsMax: options.events,
   };
-  if (!given.bugs) return check(plan);
+  if (!options.bugs) return check(plan);
   return bankBugs.filter((bug) => !hunt(plan, bug)).length > 0 ? 1 : 0;
-});
+}

@@ -1,39 +1,27 @@
-/** `npm run mutate`: makes small changes to the honest code, one at a time and only in memory, and counts those that a test notices. */
-import { randomInt } from 'node:crypto';
-import { BadArguments, runCommand } from '#cli/command.ts';
-import { integer, parsed } from '#cli/command-line.ts';
+/** `npm run lab -- mutate`: makes small changes to the honest code, one at a time and only in memory, and counts those that a test notices. */
+import { BadArguments, print, printLines, showProgress, warn } from '#cli/command.ts';
 import { type Change, changesIn, draw } from './changes.ts';
 import { recall, remember } from './memory.ts';
 import { allSubjects, type Subject } from './subjects.ts';
 import { FailsUnchanged, isAlive, judge, type Verdict } from './trial.ts';
 import { leftOut } from './wording.ts';
 
-const percentMin = 90;
+interface MutateOptions {
+  readonly protocol?: readonly string[];
+  readonly count: number;
+  readonly seed: number;
+  readonly files?: readonly string[];
+  readonly survivors?: boolean;
+  readonly own?: boolean;
+  readonly seconds: number;
+  readonly jobs: number;
+  /** The lowest score that passes. */
+  readonly percentMin: number;
+}
 
-const usage = `Usage: npm run mutate -- [options]
-
-Changes the honest code with Stryker's mutators, and prints the changes that no test notices.
-Ends with status 1 if the tests kill less than ${percentMin} % in one of the folders.
-
-  --protocol vr,log   protocols, or folders of protocols/ (default: all protocols and shared layers)
-  --count 100         changes for each folder, drawn from all possible ones with equal chances
-  --seed N            the seed of the draw (default: a new one)
-  --files a.ts,b.ts:10-40
-                      draws only from these files or lines of the folder
-  --survivors         tries again the changes that survived the last run of the folder
-  --own               runs only the folder's own tests, which is faster and can only lower the score
-  --seconds 3         processor time for each change in the own tests, and again in the other tests; the
-                      fastest tests run first, so more time can only raise the score
-  --jobs 1            processes that run tests
-
-${leftOut}`;
-
-const flags = ['survivors', 'own'] as const;
-const names = ['protocol', 'count', 'seed', 'files', 'seconds', 'jobs', ...flags] as const;
-
-async function subjectsNamed(list: string | undefined): Promise<Subject[]> {
+async function subjectsNamed(list: readonly string[] | undefined): Promise<Subject[]> {
   const all = await allSubjects();
-  const named = list?.split(',').map((name) => {
+  const named = list?.map((name) => {
     const subject =
       all.find((each) => each.name === name) ?? all.find((each) => each.protocols.includes(name));
     if (subject) return subject;
@@ -49,8 +37,8 @@ interface Place {
   readonly last: number;
 }
 
-function placesIn({ files }: Subject, list: string | undefined): Place[] {
-  return (list?.split(',') ?? files).flatMap((place) => {
+function placesIn({ files }: Subject, list: readonly string[] | undefined): Place[] {
+  return (list ?? files).flatMap((place) => {
     const [, name, first, last] = /^(.*?)(?::(\d+)(?:-(\d+))?)?$/.exec(place) ?? [];
     return files
       .filter((file) => `/${file}`.endsWith(`/${name}`))
@@ -86,25 +74,20 @@ function scoreOf(verdicts: readonly Verdict[]): {
   return { percent, text };
 }
 
-async function main(args: readonly string[]): Promise<number> {
-  const told = parsed(args, names, flags);
-  const count = integer('--count', told.count ?? '100', 1, 100_000);
-  const seed = integer('--seed', told.seed ?? String(randomInt(1e6)), 0, 2 ** 32);
-  const options = {
-    jobs: integer('--jobs', told.jobs ?? '1', 1, 64),
-    cpuMsPerChange: 1e3 * integer('--seconds', told.seconds ?? '3', 1, 100_000),
-    progress: (line: string) => console.error(`  … ${line}`),
-  };
+async function mutate(told: MutateOptions): Promise<number> {
+  const { count, seed, jobs, seconds, percentMin } = told;
   const subjects = await subjectsNamed(told.protocol);
-  for (const place of told.files?.split(',') ?? []) {
+  for (const place of told.files ?? []) {
     if (subjects.some((subject) => placesIn(subject, place).length > 0)) continue;
     throw new BadArguments(`--files: "${place}" is not part of the honest code of these folders.`);
   }
-  console.log(`${told.survivors ? 'The survivors of the last run' : `Seed ${seed}`}. ${leftOut}`);
+  printLines(`${told.survivors ? 'The survivors of the last run' : `Seed ${seed}`}. ${leftOut}`);
 
   const rows: string[] = [];
   let status = 0;
   for (const subject of subjects) {
+    const progress = (step: string): void => showProgress(`${subject.name}: ${step}`);
+    progress('listing the possible changes');
     const places = placesIn(subject, told.files);
     const { changes, wording } = await changesIn([...new Set(places.map(({ file }) => file))]);
     const possible = changes.filter((change) => isIn(places, change));
@@ -113,27 +96,32 @@ async function main(args: readonly string[]): Promise<number> {
       ? possible.filter(({ key }) => survivors.includes(key))
       : draw(possible, count, seed);
     if (drawn.length === 0) continue;
-    console.log(
+    printLines(
       `\n${subject.name}: ${drawn.length} of ${possible.length} possible changes; ${wording} more are wording`,
     );
     const tested = told.own ? { ...subject, otherTests: [] } : subject;
+    const options = { jobs, cpuMsPerChange: 1e3 * seconds, progress };
     const { verdicts, cpuMs } = await judge(tested, drawn, options);
     const keys = verdicts.filter(isAlive).map(({ change }) => change.key);
     remember(`survivors/${subject.name}`, keys);
-    for (const verdict of verdicts) if (verdict.outcome !== 'killed') console.log(lineOf(verdict));
+    for (const verdict of verdicts) if (verdict.outcome !== 'killed') print(lineOf(verdict));
     const { percent, text } = scoreOf(verdicts);
-    rows.push(`${subject.name.padEnd(14)} ${text}; ${Math.round(cpuMs / 1e3)} s of processor time`);
-    if (subjects.length > 1) console.log(`  ${text}`);
+    rows.push(`${subject.name.padEnd(20)} ${text}; ${Math.round(cpuMs / 1e3)} s of processor time`);
+    if (subjects.length > 1) print(`  ${text}`);
     if (percent < percentMin) status = 1;
   }
-  console.log(`\n${rows.length > 0 ? rows.join('\n') : 'There is no change to try.'}`);
+  printLines(`\n${rows.length > 0 ? rows.join('\n') : 'There is no change to try.'}`);
   return status;
 }
 
-await runCommand(usage, (args) =>
-  main(args).catch((error: unknown) => {
+/** Resolves to the exit status. */
+export async function runMutate(options: MutateOptions): Promise<number> {
+  try {
+    return await mutate(options);
+  } catch (error) {
     if (!(error instanceof FailsUnchanged)) throw error;
-    console.error(`\nA test fails on the unchanged code, so there is no score.\n${error.message}`);
+    warn('A test fails on the unchanged code, so there is no score.');
+    error.message.split('\n').forEach(warn);
     return 2;
-  }),
-);
+  }
+}

@@ -1,0 +1,64 @@
+/** Checks the values on a command line, and defines the kinds of options that subcommands share. */
+import { Option } from '@commander-js/extra-typings';
+import { BadArguments } from './command.ts';
+
+/** Both ends belong to it. */
+export type SeedRange = readonly [first: number, last: number];
+
+/** @throws BadArguments, which names `option` */
+export function integer(option: string, value: string, min: number, max: number): number {
+  const number = Number(value);
+  if (/^\d+$/.test(value) && number >= min && number <= max) return number;
+  throw new BadArguments(`${option} takes integers from ${min} to ${max}, not "${value}".`);
+}
+
+/**
+ * For names that are known only when the subcommand's code is loaded, such as those of the protocols.
+ *
+ * @throws BadArguments, which names `option` and all of `known`
+ */
+export function oneOf<T extends string>(option: string, value: string, known: readonly T[]): T {
+  const found = known.find((name) => name === value);
+  if (found !== undefined) return found;
+  throw new BadArguments(`${option} takes ${known.join(' or ')}, not "${value}".`);
+}
+
+type Bounds = readonly [min: number, max: number];
+
+/** @param flags such as `--nodes <count>` */
+export function integerOption<Flags extends string>(flags: Flags, help: string, bounds: Bounds) {
+  const option = new Option(flags, help);
+  return option.argParser((value) => integer(`--${option.name()}`, value, ...bounds));
+}
+
+/** Integers with commas between them. */
+export function integersOption<Flags extends string>(flags: Flags, help: string, bounds: Bounds) {
+  const option = new Option(flags, help);
+  return option.argParser((list) =>
+    list.split(',').map((value) => integer(`--${option.name()}`, value, ...bounds)),
+  );
+}
+
+/** Names with commas between them. */
+export const listOption = <Flags extends string>(flags: Flags, help: string) =>
+  new Option(flags, help).argParser((list) => list.split(','));
+
+function seedRange(value: string): SeedRange {
+  const [, first = '', last = first] = /^(\d{1,15})(?:\.\.(\d{1,15}))?$/.exec(value) ?? [];
+  if (first === '' || Number(first) > Number(last)) {
+    throw new BadArguments(`--seeds takes a number or a range like 1..500, not "${value}".`);
+  }
+  return [Number(first), Number(last)];
+}
+
+/** `--seeds 7` or `--seeds 1..500`. */
+export const seedsOption = (help: string) =>
+  new Option('--seeds <range>', help).argParser(seedRange);
+
+/** The same, and by default the seeds from 1 to `last`. */
+export const seedsUpToOption = (last: number, help: string) =>
+  seedsOption(help).default([1, last], `1..${last}`);
+
+/** The value of `--jobs` is a number of processes or threads. */
+export const jobsOption = (help = 'number of processes') =>
+  integerOption('--jobs <count>', help, [1, 256]);

@@ -1,0 +1,111 @@
+/**
+ * What `npm run synod` and `npm run lab` share: the form of their help, their errors and their exit status. The file that
+ * defines a subcommand imports little, and its action loads the code that does the work. So the help is fast.
+ */
+import { Command, CommanderError, type CommandUnknownOpts } from '@commander-js/extra-typings';
+import { OverBudget } from '#runtime/budget/limits.ts';
+import { BadArguments, endProgress, warn } from './command.ts';
+
+export interface SubcommandHelp {
+  /** One short line for the list of subcommands. */
+  readonly summary: string;
+  /** Sentences for `--help`, below the summary. */
+  readonly details?: string;
+  /** A whole command line, from `npm run` on. */
+  readonly example: string;
+  /** The meaning of each exit status. By default, 2 means that the command line is wrong. */
+  readonly exitStatus: { readonly 0: string; readonly 1?: string; readonly 2?: string };
+}
+
+/** Begins a subcommand. The caller adds its options, and an action that sets `process.exitCode`. */
+export function subcommand(name: string, help: SubcommandHelp): Command {
+  const { summary, details, example, exitStatus } = help;
+  const statuses = Object.entries({ 2: 'the command line is wrong', ...exitStatus }).map(
+    ([status, meaning]) => `  ${status}  ${meaning}`,
+  );
+  return new Command(name)
+    .summary(summary)
+    .description(details ? `${summary}.\n\n${details}` : `${summary}.`)
+    .addHelpText('after', `\nExample:\n  ${example}\n\nExit status:\n${statuses.join('\n')}`);
+}
+
+/** The program of the npm script `script`. It parses one command line. */
+export function createProgram(
+  script: string,
+  description: string,
+  subcommands: readonly CommandUnknownOpts[],
+): CommandUnknownOpts {
+  const program = new Command(`npm run ${script} --`)
+    .description(description)
+    .addHelpText('after', `\nFor the options of one: npm run ${script} -- <command> --help`);
+  for (const command of subcommands) program.addCommand(command);
+  configure(program, script);
+  return program;
+}
+
+function configure(command: CommandUnknownOpts, script: string): void {
+  command
+    .helpCommand(false)
+    .helpOption('-h, --help', 'prints this text')
+    .configureHelp({ subcommandTerm: (listed) => listed.name() })
+    // An error may quote a stranger's file name, so `runProgram` prints it.
+    .configureOutput({ outputError: () => undefined })
+    .exitOverride((error) => {
+      throw error.exitCode === 0 ? error : new BadArguments(sentenceOf(error));
+    })
+    .hook('preSubcommand', (_, chosen) => warnOfFlagsThatNpmKept(chosen, script));
+  refuseRepeatedAndEmptyOptions(command);
+  for (const child of command.commands) configure(child, script);
+}
+
+function sentenceOf({ code, message }: CommanderError): string {
+  // Commander has printed the list of subcommands.
+  if (code === 'commander.help') return 'Name one of these commands.';
+  return `${message.replace('\n', ' ').replace(/\.$/, '')}. --help says more.`;
+}
+
+/** Commander would silently take the last of two values, and an empty one. */
+function refuseRepeatedAndEmptyOptions(command: CommandUnknownOpts): void {
+  for (const option of command.options) {
+    let count = 0;
+    command.on(`option:${option.name()}`, (value: unknown) => {
+      if (++count > 1) throw new BadArguments(`${option.long} is given more than once.`);
+      if (value === '') throw new BadArguments(`${option.long} is given no value.`);
+    });
+  }
+}
+
+/**
+ * Without `--`, npm takes the options for its own, and passes them only as environment variables. This is a warning and no
+ * error, because such a variable may also come from the user's `.npmrc`.
+ */
+function warnOfFlagsThatNpmKept(command: CommandUnknownOpts, script: string): void {
+  if (process.env['npm_lifecycle_event'] !== script) return;
+  const kept = command.options.filter((option) => {
+    const name = option.name().replace(/^no-/, '').replaceAll('-', '_');
+    return `npm_config_${name}` in process.env;
+  });
+  if (kept.length === 0) return;
+  const flags = kept.map(({ long }) => long).join(' and ');
+  warn(`npm has kept ${flags} for itself. Write two dashes after "npm run ${script}".`);
+}
+
+/**
+ * Runs `program` with the arguments of this process; without any, it lists the subcommands. Invalid input, and input over
+ * its budget, print a sentence and give the exit status 2.
+ */
+export async function runProgram(program: CommandUnknownOpts): Promise<void> {
+  const args = process.argv.slice(2);
+  if (args.length === 0) return program.outputHelp();
+  try {
+    await program.parseAsync(args, { from: 'user' });
+  } catch (error) {
+    // Commander has printed the help.
+    if (error instanceof CommanderError) return;
+    if (!(error instanceof BadArguments || error instanceof OverBudget)) throw error;
+    warn(error.message);
+    process.exitCode = 2;
+  } finally {
+    endProgress();
+  }
+}

@@ -1,0 +1,65 @@
+/** The progress of long work: one live line on a terminal, and a plain line from time to time elsewhere. */
+
+/** The part of `process.stderr` that progress needs. */
+export interface ProgressStream {
+  readonly isTTY?: boolean;
+  readonly columns?: number;
+  write(text: string): unknown;
+}
+
+const tickMs = 1_000;
+const plainEveryMs = 5_000;
+const eraseLine = '\r\x1b[K';
+
+export class ProgressLine {
+  readonly #stream: ProgressStream;
+  readonly #startedAt = Date.now();
+  #text = '';
+  /** The live line that the terminal shows now. */
+  #drawn = '';
+  #lastPlain = { text: '', at: this.#startedAt };
+  #timer: NodeJS.Timeout | undefined;
+
+  constructor(stream: ProgressStream) {
+    this.#stream = stream;
+  }
+
+  /** Says what happens now. It writes without waiting for a timer, so a loop that never yields can call it. */
+  update(text: string): void {
+    this.#text = text;
+    this.#timer ??= setInterval(() => this.#render(), tickMs).unref();
+    this.#render();
+  }
+
+  /** Runs `write`, which prints whole lines. The live line then stands below them. */
+  interrupt(write: () => void): void {
+    this.#draw('');
+    write();
+    if (this.#stream.isTTY) this.#render();
+  }
+
+  /** Removes the live line. */
+  end(): void {
+    clearInterval(this.#timer);
+    this.#timer = undefined;
+    this.#text = '';
+    this.#draw('');
+  }
+
+  #render(): void {
+    const text = this.#text;
+    if (text === '') return;
+    const now = Date.now();
+    const line = `[${Math.floor((now - this.#startedAt) / 1_000)} s] ${text}`;
+    // A line that wraps could not be erased.
+    if (this.#stream.isTTY) return this.#draw(line.slice(0, (this.#stream.columns || 80) - 1));
+    if (text === this.#lastPlain.text || now - this.#lastPlain.at < plainEveryMs) return;
+    this.#lastPlain = { text, at: now };
+    this.#stream.write(`${line}\n`);
+  }
+
+  #draw(line: string): void {
+    if (line !== this.#drawn) this.#stream.write(eraseLine + line);
+    this.#drawn = line;
+  }
+}

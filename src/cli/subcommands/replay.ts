@@ -1,0 +1,19 @@
+import { subcommand } from '../program.ts';
+
+export const replayCommand = () =>
+  subcommand('replay', {
+    summary: 'Plays a saved run again, and compares every step',
+    details:
+      "New replicas take the recorded steps. Each effect and each write must equal the recorded one. Students' files in the run play in a sandbox.",
+    example: 'npm run synod -- replay synod-K7PQ2X.run.gz',
+    exitStatus: {
+      0: 'all are equal',
+      1: 'some are not equal',
+      2: 'the file or a part of it could not be replayed',
+    },
+  })
+    .argument('<file>', 'a saved run')
+    .action(async (file) => {
+      const { runReplay } = await import('../replay.ts');
+      process.exitCode = await runReplay(file);
+    });

@@ -1,0 +1,80 @@
+import { Option } from '@commander-js/extra-typings';
+import { budgets } from '#runtime/budget/limits.ts';
+import {
+  integerOption,
+  integersOption,
+  jobsOption,
+  listOption,
+  seedsUpToOption,
+} from '../options.ts';
+import { subcommand, type SubcommandHelp } from '../program.ts';
+
+const help: SubcommandHelp = {
+  summary: 'Simulates clusters under random faults, or plays one script',
+  details:
+    'It runs under a virtual clock, and checks every invariant of the protocol after every step. A failure is shrunk to a short script.',
+  example: 'npm run synod -- simulate --protocol pbft --nodes 4,7 --seeds 1..50',
+  exitStatus: {
+    0: 'all runs passed',
+    1: 'a run failed, or none of several seeds reached one of the deep states',
+    2: 'the command line or the script is wrong, or the script needs more time',
+  },
+};
+
+const modeHelp =
+  'safety: faults never stop; liveness: a core is healed and must converge; busy: clients write a lot, and continue after the healing (default: all three in turn)';
+const outsidersHelp =
+  'with --mode liveness, the machines outside the core. meddling, the default: some can still send or receive; away: they are down or cut off; crashed: f are down, and consecutive seeds try every combination';
+const tacticsHelp =
+  'faults that look at the cluster (faults/tactics/strategy.ts), or none (default: each seed draws its own)';
+const liarsHelp = 'number of liars (default: a random number that the protocol tolerates)';
+const eventsHelp = 'length of a run; in liveness mode, length of the phase with faults';
+const secondsHelp = `processor time that the script may take (default: ${budgets.simulation.commandMs / 1_000})`;
+
+/** A script has its own values for these. */
+const onlyForSeeds = [
+  'nodes',
+  'seeds',
+  'events',
+  'mode',
+  'outsiders',
+  'liars',
+  'switches',
+  'tactics',
+  'save',
+  'jobs',
+];
+
+export const simulateCommand = () =>
+  subcommand('simulate', help)
+    .option('--protocol <name>', "the protocol (default: raft, or the script's)")
+    .addOption(
+      integersOption('--nodes <sizes>', 'cluster sizes, such as 3,5 (default: 5)', [1, 1e3]),
+    )
+    .addOption(seedsUpToOption(100, 'each seed is one run'))
+    .addOption(integerOption('--events <count>', eventsHelp, [1, 1e9]).default(20_000))
+    .addOption(new Option('--mode <mode>', modeHelp).choices(['safety', 'liveness', 'busy']))
+    .addOption(
+      new Option('--outsiders <state>', outsidersHelp).choices(['meddling', 'away', 'crashed']),
+    )
+    .addOption(integerOption('--liars <count>', liarsHelp, [0, 1e3]))
+    .addOption(listOption('--switches <names>', 'turns on optional features of the protocol'))
+    .addOption(listOption('--tactics <names>', tacticsHelp))
+    .option('--bug <name>', 'runs the protocol with this planted bug')
+    .option('--save <file>', 'writes the script of the first failure to this file')
+    .addOption(jobsOption().default(1))
+    .addOption(
+      new Option('--script <file>', 'plays a script instead of seeds').conflicts(onlyForSeeds),
+    )
+    .addOption(integerOption('--seconds <count>', secondsHelp, [1, 1e9]))
+    .addOption(
+      new Option('--checkers <state>', 'turn them off to measure their cost').choices([
+        'on',
+        'off',
+      ]),
+    )
+    .option('--json', 'one JSON object instead of text')
+    .action(async (options) => {
+      const { runSimulate } = await import('../simulate.ts');
+      process.exitCode = await runSimulate(options);
+    });

@@ -1,0 +1,26 @@
+import { budgets } from '#runtime/budget/limits.ts';
+import { integerOption } from '../options.ts';
+import { subcommand } from '../program.ts';
+
+export const verifyCommand = () =>
+  subcommand('verify', {
+    summary: 'Checks a file of signed statements',
+    details:
+      "It checks every signature, certificate and piece of evidence in a room's export, without trusting the room.",
+    example: 'npm run synod -- verify trace.ndjson',
+    exitStatus: {
+      0: 'all lines are valid',
+      1: 'some lines are not valid',
+      2: 'nothing could be checked',
+    },
+  })
+    .argument('<file>', 'the file of "Save what was signed"')
+    .addOption(
+      integerOption('--seconds <count>', 'processor time that it may take', [1, 1e9]).default(
+        budgets.transcript.commandMs / 1_000,
+      ),
+    )
+    .action(async (file, { seconds }) => {
+      const { runVerify } = await import('../verify.ts');
+      process.exitCode = runVerify(file, seconds);
+    });

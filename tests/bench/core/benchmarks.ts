@@ -1,0 +1,92 @@
+/** The benchmarks that need no real tabs. Each is loaded when it runs. */
+import type { BenchOptions, Row } from './measure.ts';
+
+interface Benchmark {
+  readonly summary: string;
+  /** The function gives the rows of a table, each as soon as it is measured. */
+  load(): Promise<(options: BenchOptions) => Iterable<Row> | AsyncIterable<Row>>;
+}
+
+/** Each of these leaves out the protocols that `--protocol` does not name. */
+export const protocolBenchmarks = {
+  commits: {
+    summary: 'commits a second of each protocol that signs nothing',
+    load: async () => (await import('./commits.ts')).measureCommits,
+  },
+  log: {
+    summary: "the cost of a commit when Raft's log is long",
+    load: async () => (await import('./log.ts')).measureLog,
+  },
+  codec: {
+    summary: "Raft's messages in the binary codec and in JSON",
+    load: async () => (await import('./codec.ts')).measureCodec,
+  },
+  pbft: {
+    summary: 'decisions a second, with symbolic signatures',
+    load: async () => (await import('./decisions.ts')).measurePbft,
+  },
+  hotstuff: {
+    summary: 'the same for its three rule sets',
+    load: async () => (await import('./decisions.ts')).measureHotStuff,
+  },
+  byzantine: {
+    summary: 'PBFT, Tendermint and HotStuff under the same load',
+    load: async () => (await import('./decisions.ts')).measureByzantine,
+  },
+  honeybadger: {
+    summary: 'slots a second, with and without real coins',
+    load: async () => (await import('./decisions.ts')).measureHoneyBadger,
+  },
+  'pbft-signatures': {
+    summary: 'decisions a second with Ed25519',
+    load: async () => (await import('./decision-signatures.ts')).measurePbftSignatures,
+  },
+  'hotstuff-signatures': {
+    summary: 'blocks a second with Ed25519',
+    load: async () => (await import('./decision-signatures.ts')).measureHotStuffSignatures,
+  },
+  simulator: {
+    summary: 'events a second with Raft, with and without checkers',
+    load: async () => (await import('./simulator.ts')).measureSimulator,
+  },
+  answers: {
+    summary: 'bytes that a replica returns for 20 kB of requests',
+    load: async () => (await import('./answers.ts')).measureAnswers,
+  },
+  recording: {
+    summary: 'the cost of recording one step',
+    load: async () => (await import('./recording.ts')).measureRecording,
+  },
+  printer: {
+    summary: 'thirty people print, in simulated time',
+    load: async () => (await import('./printer.ts')).measurePrinter,
+  },
+} satisfies Record<string, Benchmark>;
+
+export const benchmarks = {
+  ...protocolBenchmarks,
+  signatures: {
+    summary: 'signing and verifying, in Node and in Chromium',
+    load: async () => (await import('./signatures.ts')).measureSignatures,
+  },
+  certificates: {
+    summary: 'lists of Ed25519 signatures, and BLS aggregates',
+    load: async () => (await import('./certificates.ts')).measureCertificates,
+  },
+  history: {
+    summary: 'the past that a screen keeps after an hour',
+    load: async () => (await import('./history.ts')).measureHistory,
+  },
+  judge: {
+    summary: "the judge on all students' files",
+    load: async () => (await import('./judge.ts')).measureJudge,
+  },
+  'judge-mutants': {
+    summary: 'the judge on small changes of the right files',
+    load: async () => (await import('./judge-mutants.ts')).measureJudgeMutants,
+  },
+} satisfies Record<string, Benchmark>;
+
+export type BenchmarkName = keyof typeof benchmarks;
+
+export const benchmarkNames = Object.keys(benchmarks) as BenchmarkName[];

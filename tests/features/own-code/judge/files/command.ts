@@ -1,0 +1,14 @@
+import { subcommand } from '#cli/program.ts';
+
+export const judgeSamplesCommand = () =>
+  subcommand('judge-samples', {
+    summary: 'Writes the right and wrong Raft files that test the judge',
+    details: 'You can give them to the judge, or open them on the page "Write code".',
+    example: 'npm run lab -- judge-samples files',
+    exitStatus: { 0: 'the files are written' },
+  })
+    .argument('<folder>', 'it gets the subfolders right, partial and wrong')
+    .action(async (folder) => {
+      const { writeSamples } = await import('./run.ts');
+      writeSamples(folder);
+    });

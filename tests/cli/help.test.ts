@@ -6,6 +6,7 @@ import { expect, test } from 'vitest';
 import { synodProgram } from '#cli/subcommands/index.ts';
 import { labProgram } from '../lab/subcommands.ts';
 import { present } from '../setup/present.ts';
+import { reachedFrom } from '../setup/reached.ts';
 import { isFullSize, size } from '../setup/size.ts';
 
 const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as {
@@ -30,6 +31,11 @@ test.for(size({ quick: ['test', 'synod'], full: ours }))('%s --help prints its u
   const { stdout, status } = run(name, ['--help']);
   expect(stdout).toMatch(new RegExp(`^(Usage:| +) npm (run )?${name}\\b`, 'm'));
   expect(status).toBe(0);
+});
+
+test('synod loads no protocol before a subcommand runs', () => {
+  expect(reachedFrom('src/cli/synod.ts')).toContain('protocols/registry.ts');
+  expect(reachedFrom('src/cli/synod.ts', 'at once')).not.toContain('protocols/registry.ts');
 });
 
 /** All subcommands below `command`, each with its command line. */

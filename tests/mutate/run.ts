@@ -78,7 +78,7 @@ async function mutate(told: MutateOptions): Promise<number> {
   const { count, seed, jobs, seconds, percentMin } = told;
   const subjects = await subjectsNamed(told.protocol);
   for (const place of told.files ?? []) {
-    if (subjects.some((subject) => placesIn(subject, place).length > 0)) continue;
+    if (subjects.some((subject) => placesIn(subject, [place]).length > 0)) continue;
     throw new BadArguments(`--files: "${place}" is not part of the honest code of these folders.`);
   }
   printLines(`${told.survivors ? 'The survivors of the last run' : `Seed ${seed}`}. ${leftOut}`);

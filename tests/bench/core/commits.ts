@@ -21,8 +21,9 @@ const loads: Readonly<Record<string, Load>> = {
 function subjectsOf({ includes }: BenchOptions): Map<string, Start> {
   const subjects = new Map<string, Start>();
   for (const protocol of protocolNames.filter(includes).map((name) => protocolNamed(name))) {
-    if (!protocol.signed && !protocol.instances)
-      subjects.set(protocol.name, (n) => new SynodCluster(n, protocol));
+    // A store without an order commits nothing, and ignores requests that have no stamp.
+    if (protocol.signed || protocol.instances || protocol.isUnordered) continue;
+    subjects.set(protocol.name, (n) => new SynodCluster(n, protocol));
   }
   if (!includes('raft')) return subjects;
   subjects.set('skeleton', (n) => new SkeletonCluster(n));

@@ -14,6 +14,9 @@ interface Machine {
   readonly timers: Map<string, number>;
 }
 
+/** Timers that may expire before the first answer. */
+const startTimersMax = 1_000;
+
 export class SynodCluster implements Subject {
   readonly #machines: ReadonlyMap<ReplicaId, Machine>;
   /** It gets the requests: the leader, or the first replica if there is none. */
@@ -32,7 +35,8 @@ export class SynodCluster implements Subject {
     this.#first = all[0] as Machine;
     for (const one of all) this.#step(one, { type: 'start', durable: new Map(), incarnation: 1 });
     // The cluster is ready when it has answered one request.
-    while (this.#answered === 0) {
+    for (let timers = 0; this.#answered === 0; timers++) {
+      if (timers > startTimersMax) throw new Error('The cluster does not answer a first request.');
       this.#expire();
       this.#step(this.#first, { type: 'request', requests: [requestOf(1, 1)] });
       while (this.#round());

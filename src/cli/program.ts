@@ -48,7 +48,7 @@ function configure(command: CommandUnknownOpts, script: string): void {
     .helpCommand(false)
     .helpOption('-h, --help', 'prints this text')
     .configureHelp({ subcommandTerm: (listed) => listed.name() })
-    // An error may quote a stranger's file name, so `runProgram` prints it.
+    // An error may quote a stranger's file name, so `runCommandLine` prints it.
     .configureOutput({ outputError: () => undefined })
     .exitOverride((error) => {
       throw error.exitCode === 0 ? error : new BadArguments(sentenceOf(error));
@@ -90,13 +90,24 @@ function warnOfFlagsThatNpmKept(command: CommandUnknownOpts, script: string): vo
   warn(`npm has kept ${flags} for itself. Write two dashes after "npm run ${script}".`);
 }
 
+/** The status of a process that the signal SIGPIPE has ended. */
+const brokenPipeStatus = 141;
+
+/** A reader such as `head` may go before the work is done. */
+function endIfNobodyReads(error: NodeJS.ErrnoException): never {
+  if (error.code !== 'EPIPE') throw error;
+  endProgress();
+  process.exit(brokenPipeStatus);
+}
+
 /**
  * Runs `program` with the arguments of this process; without any, it lists the subcommands. Invalid input, and input over
  * its budget, print a sentence and give the exit status 2.
  */
-export async function runProgram(program: CommandUnknownOpts): Promise<void> {
+export async function runCommandLine(program: CommandUnknownOpts): Promise<void> {
   const args = process.argv.slice(2);
   if (args.length === 0) return program.outputHelp();
+  process.stdout.on('error', endIfNobodyReads);
   try {
     await program.parseAsync(args, { from: 'user' });
   } catch (error) {

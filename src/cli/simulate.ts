@@ -38,6 +38,7 @@ async function run(
   const { harness, bug, plan, checkers, played, seconds } = told;
   const options = { harness, bug, ...(checkers && { checkers }) };
   if (played) return { summaries: [await playScript(options, played.script, seconds)], cpu: 0 };
+  showProgress(`seeds ${plan.seeds.join('..')}`);
   const ran =
     given.jobs === 1
       ? { summaries: campaign(options, plan, reporter(told)), cpu: 0 }

@@ -1,5 +1,5 @@
 /** The entry of `npm run synod`. */
-import { runProgram } from './program.ts';
+import { runCommandLine } from './program.ts';
 import { synodProgram } from './subcommands/index.ts';
 
-await runProgram(synodProgram());
+await runCommandLine(synodProgram());

@@ -1,5 +1,5 @@
 /** The entry of `npm run lab`. */
-import { runProgram } from '#cli/program.ts';
+import { runCommandLine } from '#cli/program.ts';
 import { labProgram } from './subcommands.ts';
 
-await runProgram(await labProgram());
+await runCommandLine(await labProgram());

@@ -44,7 +44,7 @@ const directoryEventSchema: v.GenericSchema<unknown, DirectoryEvent> = v.variant
     ...happened,
     type: v.literal('linked'),
     members: linkedSchema,
-    guests: v.exactOptional(shortIdsSchema),
+    guests: shortIdsSchema,
   }),
   v.strictObject({ ...happened, type: v.picklist(['leave', 'disconnect']) }),
 ]);

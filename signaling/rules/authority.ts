@@ -57,7 +57,7 @@ export const shortIdsSchema = v.pipe(
 export const packIds = (ids: readonly string[]): string =>
   [...new Set(ids.map(shortIdOf))].slice(-authorityLimits.admittedGuestsMax).join('');
 
-export const unpackIds = (packed = ''): string[] =>
+export const unpackIds = (packed: string): string[] =>
   packed.match(new RegExp(`.{${shortIdDigits}}`, 'g')) ?? [];
 
 export const delegationSchema = v.strictObject({
@@ -81,14 +81,14 @@ export const doorSchema = v.strictObject({
   /** The people who may not enter, whatever else the door says. */
   removed: idsSchema(authorityLimits.removedMax),
   /** More people who may enter when the door is not open: those who were in the hall. See {@link packIds}. */
-  admittedGuests: v.exactOptional(shortIdsSchema),
+  admittedGuests: shortIdsSchema,
   /** While it is there, only the facilitators and these people are members. All others are guests in the hall. */
   hall: v.exactOptional(v.strictObject({ members: idsSchema(authorityLimits.hallMembersMax) })),
 });
 export type Door = v.InferOutput<typeof doorSchema>;
 
 /** The door of a new room. */
-export const openDoor: Door = { entry: 'open', admitted: [], removed: [] };
+export const openDoor: Door = { entry: 'open', admitted: [], removed: [], admittedGuests: '' };
 
 export const orderSchema = v.strictObject({
   delegation: delegationSchema,
@@ -225,10 +225,8 @@ export function orderText(order: Omit<SignedOrder, 'signature'>): string {
   const { delegation, number, door, charter, signerKey } = order;
   const people = [door.admitted, door.removed].map((ids) => ids.join(','));
   const words = [number, charter, signerKey, door.entry, ...people, delegationText(delegation)];
-  // Only if they are there, so that the orders of earlier versions keep their signatures.
-  if (door.admittedGuests !== undefined) words.push(`guests:${door.admittedGuests}`);
-  if (door.hall) words.push(`hall:${door.hall.members.join(',')}`);
-  return `synod/order/1 ${words.join(' ')}`;
+  const hall = door.hall?.members.join(',') ?? 'none';
+  return `synod/order/1 ${words.join(' ')} guests:${door.admittedGuests} hall:${hall}`;
 }
 
 /** Signs the UTF-8 bytes of a text with Ed25519. Keys and signatures are hex. */

@@ -57,7 +57,7 @@ export type DirectoryEvent =
   | (Happened & {
       readonly type: 'linked';
       readonly members: readonly string[];
-      readonly guests?: string;
+      readonly guests: string;
     })
   /** `disconnect`: the socket is gone, for whatever reason. */
   | (Happened & { readonly type: 'leave' | 'disconnect' });

@@ -108,11 +108,11 @@ export const linkedSchema = v.pipe(
 /** The build of a tab, such as `0.3.0+5f0c2a91d7e4`. The server only compares versions, and shows them to nobody. */
 export const versionSchema = v.pipe(v.string(), v.regex(/^[\w.+-]{0,64}$/));
 
-/** What every entry says. Tabs of 0.2.0 and earlier send no version. */
+/** What every entry says. */
 const entering = {
   member: memberSchema,
   proof: signatureSchema,
-  version: v.exactOptional(versionSchema),
+  version: versionSchema,
 };
 
 export const toServerSchema = v.variant('type', [
@@ -154,7 +154,7 @@ export const toServerSchema = v.variant('type', [
   v.strictObject({
     type: v.literal('linked'),
     members: linkedSchema,
-    guests: v.exactOptional(shortIdsSchema),
+    guests: shortIdsSchema,
   }),
   v.strictObject({ type: v.literal('leave') }),
   /** Asks for a `pong`. A page cannot see the pings of its WebSocket, and a socket can die without an event. */
@@ -227,7 +227,7 @@ export const toTabSchema = v.variant('type', [
     /** No TURN server of ours is among them. Empty where host candidates have to suffice. */
     iceServers: iceServersSchema,
     /** Whether the members of a room get a TURN server. */
-    hasTurn: v.exactOptional(v.boolean()),
+    hasTurn: v.boolean(),
   }),
   /** For members only, before `joined`, and again before the credentials expire. Replaces the previous one. */
   v.strictObject({ type: v.literal('turn'), iceServers: iceServersSchema }),

@@ -31,7 +31,7 @@ export interface Present {
    * When it came in, by the clock of its process, ms since 1970. Of two connections of a member, the later one counts.
    */
   readonly at: number;
-  /** The version of its tab, by its own word; empty if it names none. */
+  /** The version of its tab, by its own word. */
   readonly version: string;
 }
 

@@ -66,14 +66,10 @@ export function setVersion(room: Room, runs: RoomVersion, now: number): RoomOutp
   const people = [...room.hall.values(), ...room.present.values()];
   const others = people.filter((person) => !hasRoomsVersion(room, person));
   return others.flatMap((other) => [
-    ...putOut(other.connection, versionErrorFor(other)),
+    ...putOut(other.connection, 'other-version'),
     ...disconnect(room, other.connection, now),
   ]);
 }
-
-/** A tab that names no version cannot read `other-version`. Its words for `bad-message` ask for a reload. */
-const versionErrorFor = ({ version }: Present): SignalingError =>
-  version === '' ? 'bad-message' : 'other-version';
 
 function answer(room: Room, arrival: Entrant, { how, followsOrder, now }: Entry): RoomOutput[] {
   const { member, connection, version } = arrival;
@@ -82,7 +78,7 @@ function answer(room: Room, arrival: Entrant, { how, followsOrder, now }: Entry)
     // An order tells the founder's id and who is on the list: strangers get none.
     return refuse(connection, errorOf[admission], how === 'returning' ? proofOf(room) : {});
   }
-  if (!hasRoomsVersion(room, arrival)) return refuse(connection, versionErrorFor(arrival));
+  if (!hasRoomsVersion(room, arrival)) return refuse(connection, 'other-version');
   if (admission === 'waiting') {
     return [...disconnect(room, connection, now), ...wait(room, arrival)];
   }

@@ -28,7 +28,7 @@ export function admit(context: ServerContext, guest: Guest, message: EntryMessag
     return slowDown(guest, now);
   }
   guest.meter.charge(costs.signature);
-  const { type, member, proof, version = '' } = message;
+  const { type, member, proof, version } = message;
   const code = type === 'create' ? '' : message.code;
   if (!isProved(guest.nonce, { member, code, proof }, verifyNatively)) {
     return sendError(guest, 'bad-proof');

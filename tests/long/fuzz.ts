@@ -153,7 +153,7 @@ async function attack(url: string, random: Random, { number, counts }: Attacker)
 }
 
 const bad = (member: object): string =>
-  JSON.stringify({ type: 'create', member, proof: '00'.repeat(64) });
+  JSON.stringify({ type: 'create', member, proof: '00'.repeat(64), version: '' });
 const member = identity('Mallory').member;
 
 /** Creates a malformed message, some of them almost valid. */

@@ -55,7 +55,8 @@ test('[T8] the longest honest messages are parsed', () => {
     deputies: people(authorityLimits.deputiesMax),
   });
   const room = { code: '234567', founder: ana.member.id };
-  const resume = { type: 'resume', ...room, order, member: ana.member, proof: '0'.repeat(128) };
+  const entry = { member: ana.member, proof: '0'.repeat(128), version: '1'.repeat(64) };
+  const resume = { type: 'resume', ...room, order, ...entry };
   const signal = { type: 'signal', to: room.founder, data: '",'.repeat(20_000) };
   for (const one of [resume, signal]) expect(parseToServer(JSON.stringify(one))).toEqual(one);
   expect(JSON.stringify(resume).length).toBeLessThan(signalingLimits.messageBytesMax);

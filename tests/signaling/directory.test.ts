@@ -57,7 +57,12 @@ function full() {
   const others = Array.from({ length: membersPerRoomMax - 1 }, (_, i) => stranger(`m${i}`));
   for (const [i, member] of others.entries()) join(directory, i + 2, member);
   const link = (members: readonly PresentMember[]) =>
-    act(directory, { type: 'linked', connection: 1, members: members.map(({ id }) => id) });
+    act(directory, {
+      type: 'linked',
+      connection: 1,
+      members: members.map(({ id }) => id),
+      guests: '',
+    });
   return { directory, others, link };
 }
 
@@ -224,7 +229,7 @@ describe('a full room', () => {
   });
 
   test('[T7] believes only a facilitator about links', () => {
-    const linked = { type: 'linked', connection: 2, members: [ben.id] } as const;
+    const linked = { type: 'linked', connection: 2, members: [ben.id], guests: '' } as const;
     expect(act(full().directory, linked)).toEqual(refusal(2, 'not-allowed'));
   });
 });
@@ -232,7 +237,7 @@ describe('a full room', () => {
 describe('a script that comes and goes with new keys', () => {
   test('[T7] is slowed before the tabs run out of connections; members and approved guests are not', () => {
     const directory = open();
-    act(directory, { type: 'linked', connection: 1, members: [ben.id] });
+    act(directory, { type: 'linked', connection: 1, members: [ben.id], guests: '' });
     for (let i = 0; i < rates.newcomersPerRoom.burst; i += 1) join(directory, 2, stranger(`s${i}`));
     expect(join(directory, 3, cy)).toEqual(refusal(3, 'room-busy'));
     resume(directory, 4, ben);
@@ -326,14 +331,6 @@ describe('versions', () => {
     const directory = open();
     expect(enterWith(directory, 2, ben, '2')).toEqual(refusal(2, 'other-version'));
     expect(join(directory, 3, cy)).toContainEqual({ to: 3, message: joined([ana, cy]) });
-  });
-
-  test('a tab that names no version gets the error that it can read, unless its room is as old', () => {
-    const directory = open();
-    expect(enterWith(directory, 2, ben, '')).toEqual(refusal(2, 'bad-message'));
-    enterWith(directory, 3, ana, '');
-    enterWith(directory, 4, ben, '');
-    expect(isPresent(directory, ben)).toBe(true);
   });
 
   test('a founder who reloads takes the room to the new version, and the others follow', () => {

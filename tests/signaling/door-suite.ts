@@ -204,7 +204,7 @@ function door(newBus: () => RoomBus): void {
   if (isFullSize) {
     test('[T7] 63 keys of a script keep nobody out, and displace nobody with a link', async () => {
       const { anasTab, one, two, code } = await meet(newBus);
-      anasTab.send({ type: 'linked', members: [ben.member.id] });
+      anasTab.send({ type: 'linked', members: [ben.member.id], guests: '' });
       const keys = Array.from({ length: signalingLimits.membersPerRoomMax - 1 }, (_, i) =>
         identity(`Bot ${i}x`),
       );
@@ -212,7 +212,7 @@ function door(newBus: () => RoomBus): void {
       const cysTab = await connect(one);
       expect(await cysTab.join(code, cy)).toMatchObject({ type: 'inHall' });
       // A person whom a facilitator knows takes the place of a socket.
-      anasTab.send({ type: 'linked', members: [ben.member.id, dee.member.id] });
+      anasTab.send({ type: 'linked', members: [ben.member.id, dee.member.id], guests: '' });
       await anasTab.settle();
       const names = namesIn(await (await connect(one)).join(code, dee));
       expect(names).toEqual(expect.arrayContaining(['Ana', 'Ben', 'Dee']));

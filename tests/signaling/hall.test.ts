@@ -45,20 +45,23 @@ const inShort = (outputs: readonly RoomOutput[]): string[] =>
     return `${to} ${item.message.type === 'error' ? item.message.error : item.message.type}`;
   });
 
-test('the signature of an order covers the hall and its list, and an order without them has its old text', () => {
+test('the signature of an order covers the hall and the admitted guests', () => {
   const order = orderOf(code, founder, { hall: people(ben), admittedGuests: people(cy) });
-  const { hall, admittedGuests, ...door } = order.door;
+  const { hall: _hall, ...withoutHall } = order.door;
   const doors = [
     order.door,
-    { ...door, hall },
-    { ...door, admittedGuests },
+    { ...order.door, admittedGuests: '' },
+    withoutHall,
     { ...order.door, hall: { members: [] } },
   ];
   const holds = doors.map((one) =>
     isValidSignature({ ...order, door: one } as typeof order, name, verifyInScript),
   );
   expect(holds).toEqual([true, false, false, false]);
-  expect(orderText({ ...order, door })).toMatch(/ synod\/delegation\/1 234567 \w{64} 0 $/);
+  const emptyHall = { ...withoutHall, hall: { members: [] } };
+  expect(orderText({ ...order, door: emptyHall })).not.toBe(
+    orderText({ ...order, door: withoutHall }),
+  );
 });
 
 describe('who is in the hall', () => {
@@ -67,7 +70,7 @@ describe('who is in the hall', () => {
       const { join, act } = open({ hasHalls });
       const members = crowd(membersPerRoomMax - 1);
       for (const member of members) join(member);
-      act(ana, { type: 'linked', members: members.map(({ id }) => id) });
+      act(ana, { type: 'linked', members: members.map(({ id }) => id), guests: '' });
       return inShort(join(ben));
     });
     expect(answers).toEqual([['Ana hall', 'Ben inHall'], ['Ben room-full']]);

@@ -66,7 +66,7 @@ export function orderOf(code: string, founder: Identity, terms: OrderTerms = {})
       entry,
       admitted: idsOf(terms.admitted),
       removed: idsOf(terms.removed),
-      ...(terms.admittedGuests && { admittedGuests: packIds(idsOf(terms.admittedGuests)) }),
+      admittedGuests: packIds(idsOf(terms.admittedGuests)),
       ...(terms.hall && { hall: { members: idsOf(terms.hall) } }),
     },
     charter: '0'.repeat(64),

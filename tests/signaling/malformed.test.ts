@@ -10,8 +10,8 @@ import { nonEmpty } from '../setup/present.ts';
 
 const { member } = identity('Ana');
 const proof = '00'.repeat(64);
-const linked = { type: 'linked', members: [] };
-const create = { type: 'create', member, proof };
+const linked = { type: 'linked', members: [], guests: '' };
+const create = { type: 'create', member, proof, version: '1' };
 
 describe('parsing', () => {
   test('accepts what the schema allows, and normalizes the name', () => {
@@ -27,14 +27,15 @@ describe('parsing', () => {
     null: 'null',
     'an array': JSON.stringify([linked]),
     'an unknown type': '{"type":"constructor"}',
+    'an entry without a version': JSON.stringify({ ...create, version: undefined }),
     'a key too many': JSON.stringify({ ...linked, more: 1 }),
     'a prototype key': '{"type":"leave","__proto__":{"x":1}}',
     'a constructor key': '{"type":"leave","constructor":1}',
     'a prototype key further in': JSON.stringify(create).replace('"id"', '"__proto__":1,"id"'),
     'depth without end': '['.repeat(30_000) + ']'.repeat(30_000),
-    'depth in a field': `{"type":"linked","members":${'['.repeat(9_999)}${']'.repeat(9_999)}}`,
+    'depth in a field': `{"type":"linked","guests":"","members":${'['.repeat(9_999)}${']'.repeat(9_999)}}`,
     'a lock without a signature': '{"type":"lock","locked":true}',
-    'an id that is a number': '{"type":"linked","members":[9007199254740993]}',
+    'an id that is a number': '{"type":"linked","guests":"","members":[9007199254740993]}',
     'a name of control characters': JSON.stringify({
       ...create,
       member: { ...member, name: '\u202e\u0007' },

@@ -43,7 +43,12 @@ async function emptyRoom(server: LiveServer): Promise<string> {
 /** Opens room after room on one socket, which leaves each for the next. */
 async function openRooms(server: LiveServer, count: number): Promise<string[]> {
   const eves = await connect(server, stranger);
-  const create = { type: 'create', member: eve.member, proof: eve.prove(eves.nonce, '') };
+  const create = {
+    type: 'create',
+    member: eve.member,
+    proof: eve.prove(eves.nonce, ''),
+    version: '',
+  };
   const codes: string[] = [];
   while (codes.length < count) {
     eves.send(create);

@@ -140,7 +140,7 @@ describe('proofs', () => {
       '00'.repeat(64),
     ];
     for (const proof of wrong) {
-      tab.send({ type: 'join', code, member, proof });
+      tab.send({ type: 'join', code, member, proof, version: '' });
       expect(await tab.next()).toEqual(error('bad-proof'));
     }
     expect(codeIn(await tab.join(code, ben))).toBe(code);
@@ -158,7 +158,7 @@ describe('proofs', () => {
     for (const publicKey of [zero, '00'.repeat(32), 'ff'.repeat(32), '02' + '00'.repeat(31)]) {
       const member = { id: memberIdOf(hexToBytes(publicKey)), publicKey, name: 'Eve' };
       // With the neutral element as key, R = neutral and s = 0 satisfies the equation for every text.
-      tab.send({ type: 'create', member, proof: zero + '00'.repeat(32) });
+      tab.send({ type: 'create', member, proof: zero + '00'.repeat(32), version: '' });
       expect(await tab.next()).toEqual(error('bad-proof'));
     }
   });
@@ -261,7 +261,8 @@ describe('rates', () => {
     server = await openServer({ platform: { ...nodePlatform, now: () => 0 } });
     const { tab } = await openRoom();
     const flood = rates.messagesPerMember.burst + guestLimits.droppedMax;
-    for (let i = 0; i < flood + 1_000; i += 1) tab.send({ type: 'linked', members: [] });
+    for (let i = 0; i < flood + 1_000; i += 1)
+      tab.send({ type: 'linked', members: [], guests: '' });
     expect(await tab.ended()).toBe(closeReasons.misbehaved);
     const { tab: other } = await openRoom();
     expect(other.closeCode).toBeNull();

@@ -64,7 +64,8 @@ export class TestSocket {
     const { nonce } = await this.first('welcome');
     const proof = bytesToHex(ed25519.sign(utf8ToBytes(proofText(nonce, code, id)), secretKey));
     const member = { id, publicKey: bytesToHex(publicKey), name: code ? 'Ben' : 'Ana' };
-    this.send(code ? { type: 'join', code, member, proof } : { type: 'create', member, proof });
+    const entry = { member, proof, version: '' };
+    this.send(code ? { type: 'join', code, ...entry } : { type: 'create', ...entry });
     return (await this.first('joined')).code;
   }
 }

@@ -194,7 +194,7 @@ describe('a deputy', () => {
     await expectRefused(await signedBy(ben, { door }), 'removal of a facilitator');
     const bots = [{ id: ana.id, tab: ben.id, name: 'Bot 1' }];
     await expectRefused(await signedBy(ben, {}, { bots }), 'a facilitator a bot');
-    await deputy.orderDoor(() => ({ entry: 'locked', admitted: [], removed: [ana.id] }));
+    await deputy.orderDoor(() => ({ ...openDoor, entry: 'locked', removed: [ana.id] }));
     await spread();
     expect(admissionOf(newestOf(guest).order, ana.id)).toBe('admitted');
   });

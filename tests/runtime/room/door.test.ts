@@ -11,7 +11,7 @@ const many = (length: number): MemberId[] => Array.from({ length }, (_, i) => id
 
 test('[T7] a door that closes admits the list without the removed, and nobody more while it stays closed', () => {
   const closed = withEntry(withRemoved(openDoor, [eve], []), 'approval', [ben, eve]);
-  expect(closed).toEqual({ entry: 'approval', admitted: [ben], removed: [eve] });
+  expect(closed).toEqual({ ...openDoor, entry: 'approval', admitted: [ben], removed: [eve] });
   expect(withEntry(closed, 'locked', [ben, cy]).admitted).toEqual([ben]);
 });
 

@@ -147,6 +147,7 @@ describe('by a PeerServer', () => {
     ben.client.carry(await orderBy(ben, code, { ...openDoor, removed: [ana.seat.id] }));
     await until('it is refused', () => ben.events.some(({ type }) => type === 'failed'));
     const order = await orderBy(ana, code, {
+      ...openDoor,
       entry: 'locked',
       admitted: [],
       removed: [ben.seat.id],
@@ -161,7 +162,7 @@ describe('by a PeerServer', () => {
   test('[T7] a guest waits at the signaling host until an order admits it', async () => {
     const { ana, ben, code } = await openRoom();
     const zoe = await newTab('Zoe');
-    const door: Door = { entry: 'approval', admitted: [], removed: [] };
+    const door: Door = { ...openDoor, entry: 'approval' };
     ana.client.carry(await orderBy(ana, code, door));
     await until('Ben waits', () => ben.client.state.state === 'waiting');
     zoe.client.enter({ type: 'join', code });

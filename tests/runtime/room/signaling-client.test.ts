@@ -45,7 +45,12 @@ class FakeServer {
     this.#server.on('connection', (socket) => {
       this.sockets.push(socket);
       socket.on('message', (data) => this.heard.push(JSON.parse(String(data)) as never));
-      this.say({ type: 'welcome', nonce, iceServers: [{ urls: 'stun:127.0.0.1:3478' }] });
+      this.say({
+        type: 'welcome',
+        nonce,
+        iceServers: [{ urls: 'stun:127.0.0.1:3478' }],
+        hasTurn: false,
+      });
     });
     await once(this.#server, 'listening');
     this.#port = (this.#server.address() as AddressInfo).port;

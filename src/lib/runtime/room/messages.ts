@@ -94,7 +94,7 @@ export const roomMessageSchema = v.variant('type', [
     cluster: clusterSchema,
     behaviours: behavioursSchema,
     /** It cannot be taken back within the epoch. */
-    lostWrites: v.exactOptional(v.boolean()),
+    lostWrites: v.boolean(),
   }),
   diskLostSchema,
   overspentSchema,

@@ -18,7 +18,7 @@ export const broughtMax = authorityLimits.hallMembersMax - authorityLimits.deput
 export function withEntry(door: Door, entry: Door['entry'], listed: readonly MemberId[]): Door {
   if (entry === 'open') {
     const { removed, hall } = door;
-    return { entry, admitted: [], removed, ...(hall && { hall }) };
+    return { entry, admitted: [], admittedGuests: '', removed, ...(hall && { hall }) };
   }
   if (door.entry !== 'open') return { ...door, entry };
   return { ...door, entry, admitted: without(listed, door.removed) };
@@ -68,7 +68,7 @@ export function withRemoved(
   const guests = unpackIds(door.admittedGuests).filter((id) => !gone.has(id));
   return {
     ...withHall(door, door.hall ? without(door.hall.members, ids) : null),
-    ...(door.admittedGuests !== undefined && { admittedGuests: packIds(guests) }),
+    admittedGuests: packIds(guests),
     entry,
     admitted: without(admitted, ids),
     removed: removed.slice(-authorityLimits.removedMax),

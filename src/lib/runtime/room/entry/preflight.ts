@@ -92,11 +92,7 @@ function tryServer(url: string): Promise<ServerTrial> {
     socket.onmessage = ({ data }: MessageEvent<unknown>) => {
       const message = parseToTab(data);
       if (message?.type !== 'welcome') return;
-      end(
-        performance.now() - startedAt,
-        message.iceServers.map(plainServer),
-        message.hasTurn ?? false,
-      );
+      end(performance.now() - startedAt, message.iceServers.map(plainServer), message.hasTurn);
     };
   });
 }

@@ -363,7 +363,12 @@ export class RoomEntry {
     const { platform, seat, rendezvous, draft } = this.#options;
     if (seat.room === '') await seat.setRoom(code);
     const peers = rendezvous.via === 'peers' ? { peers: rendezvous.place } : {};
-    await keepRoomRecord(seat, code, { facilitator: founder, wantsSeat, ...peers });
+    await keepRoomRecord(seat, code, {
+      facilitator: founder,
+      wantsSeat,
+      isInHall: false,
+      ...peers,
+    });
     if (this.#visit || this.#hasLeft) return;
     const member = openMember({
       platform,

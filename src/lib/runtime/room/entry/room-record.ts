@@ -11,7 +11,7 @@ const roomRecordSchema = v.strictObject({
   facilitator: replicaIdSchema,
   wantsSeat: v.boolean(),
   /** Whether the seat was in the hall last. */
-  isInHall: v.exactOptional(v.boolean()),
+  isInHall: v.boolean(),
   /** Absent: the page's own server. */
   peers: v.exactOptional(peerPlaceSchema),
 });

@@ -147,7 +147,7 @@ export class SignalingClient implements Signaling, Relay {
 
   /** Facilitators only: tells the server who has made a link, and which `guests` (packed ids) have spoken in the hall. */
   reportLinked(members: readonly MemberId[], guests: string): void {
-    this.#request({ type: 'linked', members: [...members], ...(guests !== '' && { guests }) });
+    this.#request({ type: 'linked', members: [...members], guests });
   }
 
   leave(): void {
@@ -317,7 +317,7 @@ export class SignalingClient implements Signaling, Relay {
       for (const failed of this.#undelivered) failed(about as MemberId);
       return;
     }
-    // Signaling of 0.2.0 and earlier cannot read an entry that names a version.
+    // This tab sends only valid entries. So signaling that cannot read one has another version.
     if (error === 'other-version' || (error === 'bad-message' && !this.#inside)) {
       return this.#onOtherVersion();
     }

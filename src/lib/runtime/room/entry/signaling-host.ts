@@ -173,7 +173,12 @@ export class SignalingHost {
     const id = `tab.${++this.#opened}`;
     const nonce = bytesToHex(randomBytes(16));
     this.#guests.set(id, { slot, nonce, ...ends });
-    this.#tell(id, { type: 'welcome', nonce, iceServers: this.#options.iceServers });
+    this.#tell(id, {
+      type: 'welcome',
+      nonce,
+      iceServers: this.#options.iceServers,
+      hasTurn: false,
+    });
     return id;
   }
 
@@ -195,7 +200,7 @@ export class SignalingHost {
 
   #admit(id: ConnectionId, guest: Guest, message: Entry): void {
     const { clock, room } = this.#options;
-    const { type, member, proof, version = '' } = message;
+    const { type, member, proof, version } = message;
     if (!spendTokens(this.#slot(guest.slot).entries, rates.entriesPerSocket, clock.now())) {
       return this.#refuse(id, 'too-fast');
     }

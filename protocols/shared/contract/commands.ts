@@ -54,8 +54,6 @@ export interface CommandField<T = unknown> {
   readonly holds: 'key' | 'value';
   readonly schema: v.GenericSchema<unknown, T>;
   readonly codec: Codec<T>;
-  /** Its form in the digest of a batch, if that is not `codec`. */
-  readonly digestCodec?: Codec<T>;
   /** The label of its input in the form. */
   readonly label: string;
   /** Stands for it in the help of the command bar; absent: its name does. */
@@ -148,7 +146,7 @@ function refused(error: StoreError, found: string | null): Execution {
   return { result: { ok: false, error, value: found }, writes: [] };
 }
 
-/** Add new rows at the end: a row's place is the command's first byte on the wire. */
+/** A row's place is the command's first byte on the wire. */
 const definitions: Definitions = {
   put: {
     fields: { key: keyField, value: valueField },
@@ -171,12 +169,7 @@ const definitions: Definitions = {
     fields: {
       key: keyField,
       expected: oldValueField,
-      // Saved runs and disks hold digests in which this value has the form of the old one.
-      value: {
-        ...valueField,
-        placeholder: 'new',
-        digestCodec: oldValueField.codec as Codec<string>,
-      },
+      value: { ...valueField, placeholder: 'new' },
     },
     typed: 'cas {key} = {expected} -> {value}',
     short: 'cas {key}: {expected} → {value}',

@@ -74,8 +74,8 @@ export function writeBatch(out: Writer, batch: Batch): void {
 /** Writes every field, in a fixed order. */
 function writeCommand(out: Writer, command: Command): void {
   textBlock.write(out, command.op);
-  for (const { name, codec, digestCodec = codec } of fieldsOf(command.op)) {
-    digestCodec.write(out, fieldIn(command, name));
+  for (const { name, codec } of fieldsOf(command.op)) {
+    codec.write(out, fieldIn(command, name));
   }
 }
 

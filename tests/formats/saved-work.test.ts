@@ -1,0 +1,64 @@
+/**
+ * Students' code and lecturers' agendas open in every later version. Synod wrote `saved-work.json`: add to it, but never
+ * change it. The files in `features/own-code/judge/files` and the lies in `runtime/lie/solutions.ts` show that such code
+ * still runs.
+ */
+import { readFileSync } from 'node:fs';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { browserNotes } from '#runtime/tab/storage/site-data.ts';
+import { codeInLink } from '#features/own-code/judge/link.ts';
+import { Draft } from '#features/own-code/ui/editor/draft.svelte.ts';
+import { studentDraft } from '#features/own-code/ui/own-file/draft.ts';
+import { lieOpening } from '#features/own-code/ui/own-lie/link.ts';
+import { unknownIn } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
+import { agendaInFile, agendaInLink } from '#features/workshop/ui/lessons/agendas/agenda-link.ts';
+import { keptAgendas } from '#features/workshop/ui/lessons/agendas/kept-agendas.ts';
+
+interface SavedWork {
+  readonly codeLink: string;
+  readonly lieLink: string;
+  readonly agendaLink: string;
+  readonly agendaFile: string;
+  /** The browser's local storage. */
+  readonly notes: Readonly<Record<string, string>>;
+}
+
+const saved = JSON.parse(readFileSync('tests/formats/saved-work.json', 'utf8')) as SavedWork;
+const raft = 'function onTimer(name: string) {}\n';
+const lie = 'function lie(to: Id, message: Message): Message[] {\n  return [];\n}\n';
+
+beforeAll(() => {
+  for (const [key, text] of Object.entries(saved.notes)) browserNotes.set(key, text);
+});
+afterAll(() => {
+  for (const key of Object.keys(saved.notes)) browserNotes.drop(key);
+});
+
+test('the draft of a Raft opens with its earlier texts and its passed stages', () => {
+  expect(studentDraft()).toEqual({ source: raft, isForeign: false, passed: [1] });
+  expect(new Draft('raft', '').earlier).toMatchObject([{ source: '// first try\n' }]);
+});
+
+test('the draft of a lie opens', () => {
+  expect(new Draft('lie-pbft', '').source).toBe(lie);
+});
+
+test('the link of a Raft opens with its stage and its run', () => {
+  const { source, stage, run } = codeInLink(saved.codeLink.replace('#/code/', ''));
+  expect([source, stage, run?.steps.length]).toEqual([raft, 3, 5]);
+});
+
+test('the link of a lie opens with its challenge', () => {
+  expect(lieOpening(saved.lieLink.replace('#/code/lie/', ''))).toMatchObject({
+    source: lie,
+    challenge: { id: 'fork-pbft' },
+  });
+});
+
+test('an agenda opens from its file, its link and its note, and finds its lesson and its scenario', async () => {
+  const agenda = await agendaInFile(new Blob([saved.agendaFile]));
+  expect(agenda).toEqual(JSON.parse(saved.agendaFile));
+  expect(agendaInLink(saved.agendaLink)).toEqual(agenda);
+  expect(keptAgendas()).toContainEqual(expect.objectContaining({ id: 'mjq1x2ab', agenda }));
+  expect(await Promise.all(agenda.items.map(unknownIn))).toEqual(['', '', '', '']);
+});

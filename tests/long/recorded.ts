@@ -8,6 +8,7 @@ import { replayWords, type ReplayWords } from '#runtime/replay/words.ts';
 import type { RunLine } from '#runtime/room/recording/lines.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
 import { gzip, joined, lineOf } from '#runtime/room/recording/text.ts';
+import { formats } from '#runtime/version/formats.ts';
 import { lightLaunch } from '../setup/chromium.ts';
 import { harnessOf, withLog } from '../protocols/fixtures/harnesses.ts';
 import { LongBrowser } from './browser.ts';
@@ -97,7 +98,7 @@ async function play(room: Room, protocol: ProtocolName, faults: Faults): Promise
   for (const tab of room.tabs) await tab.stopWriting();
   const run: RunLine = {
     type: 'run',
-    version: 1,
+    version: formats.savedRun.version,
     room: '',
     savedAt: Date.now(),
     anonymous: false,

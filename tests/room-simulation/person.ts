@@ -107,6 +107,7 @@ export class Person {
       case 'nameTaken':
         return void app.joinOnAnotherDevice(code);
       case 'lostStorage':
+      case 'otherSeatVersion':
         return app.askName(code);
       case 'moved':
       case 'twin':

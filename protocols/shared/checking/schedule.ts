@@ -241,7 +241,7 @@ export const worldSchema = v.strictObject({
     delayMean: count,
     /**
      * All disks report "written" this many ticks too early, which breaks the assumptions of every protocol. 0: never.
-     * Stored scripts have this field; new ones use the step `disk`.
+     * The step `disk` makes only one disk lie, until it is repaired.
      */
     lieTicks: count,
   }),
@@ -268,7 +268,12 @@ export const worldSchema = v.strictObject({
   names: v.exactOptional(v.array(v.pipe(v.string(), v.maxLength(256)))),
   /** The world continues a real room: the initial state of its epoch, and one life for each machine. */
   past: v.exactOptional(
-    v.strictObject({ base: v.nullable(serviceSnapshotSchema), lives: v.array(pastLifeSchema) }),
+    v.strictObject({
+      /** The version of the format of the saved run that it was taken from. */
+      version: count,
+      base: v.nullable(serviceSnapshotSchema),
+      lives: v.array(pastLifeSchema),
+    }),
   ),
 });
 export type ScriptWorld = v.InferOutput<typeof worldSchema>;

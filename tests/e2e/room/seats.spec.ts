@@ -144,6 +144,34 @@ test('a page notices a disk that is lost under its running replica, and so does 
   await expect(lever(page, 'Join')).toBeVisible();
 });
 
+test('a seat and an agenda of another version each get a sentence on their pages', async ({
+  page,
+}) => {
+  await page.goto('/#/about');
+  await page.evaluate(async (id) => {
+    sessionStorage.setItem('synod-seat-in/K7PQ2X', id);
+    localStorage.setItem('synod-agenda/next', '{"agenda":{"version":99,"items":[]}}');
+    const request = indexedDB.open(`synod-seat-${id}`, 2);
+    await new Promise((resolve) => (request.onsuccess = resolve));
+    request.result.close();
+  }, 'a'.repeat(32));
+  const ofSeat = page.getByText('This seat is from an older version of Synod');
+  await page.goto('/#/rooms');
+  await expect(ofSeat).toBeVisible();
+  await page.goto('/#/r/K7PQ2X');
+  await expect(heading(page)).toHaveText('This version of Synod cannot open your seat');
+  await expect(ofSeat).toBeVisible();
+  await press(page.getByRole('button', { name: 'Join as somebody new' }));
+  await expect(lever(page, 'Join')).toBeVisible();
+
+  const ofAgenda = page.getByText('This agenda is from a newer version of Synod');
+  await page.goto('/#/agendas');
+  await expect(ofAgenda).toBeVisible();
+  await page.goto('/#/agendas/next');
+  await expect(heading(page)).toHaveText('This agenda cannot be opened');
+  await expect(ofAgenda).toBeVisible();
+});
+
 test(
   'a browser that was closed finds its seat and its log again',
   { tag: '@tabs' },

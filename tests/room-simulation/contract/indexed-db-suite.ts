@@ -5,6 +5,8 @@ import type { Platform } from '#runtime/platform/platform.ts';
 import { createIdentity } from '#runtime/room/seats/identity.ts';
 import { SeatConnection } from '#runtime/tab/storage/seat-connection.ts';
 import { deleteSeatDb, openSeatDb, reportedSeats } from '#runtime/tab/storage/seat-db.ts';
+import { formats } from '#runtime/version/formats.ts';
+import { dumpDisk, restoreDisk } from '../../formats/seat-disk.ts';
 import { until, type RigTest } from './rig.ts';
 
 export interface TestSeat {
@@ -28,6 +30,7 @@ const resultOf = <T>(request: IDBRequest<T>): Promise<T> =>
 export function indexedDbSuite(test: RigTest): void {
   transactionTests(test);
   connectionTests(test);
+  versionTests(test);
 }
 
 function transactionTests(test: RigTest): void {
@@ -101,7 +104,7 @@ function connectionTests(test: RigTest): void {
     expect(await reportedSeats(platform)).toContain(id);
     await until(rig, async () => (await deleteSeatDb(platform, id)).ok);
     expect(losses).toEqual([expect.stringContaining('deleted in another tab')]);
-    expect(await openSeatDb(platform, id, 'existing')).toMatchObject({ ok: false, lost: true });
+    expect(await openSeatDb(platform, id, 'existing')).toMatchObject({ ok: false, why: 'lost' });
     expect(await reportedSeats(platform)).not.toContain(id);
   });
 
@@ -131,5 +134,27 @@ function connectionTests(test: RigTest): void {
     expect(events).toEqual(['versionchange', 'blocked']);
     other.end();
     await until(rig, () => events.includes('success'));
+  });
+}
+
+function versionTests(test: RigTest): void {
+  test('a disk of another version stays as it is, and open in the tab that uses it', async (rig) => {
+    const { platform } = rig;
+    const factory = platform.indexedDB();
+    const { id } = createIdentity(platform);
+    for (const version of [formats.seatDisk.version - 1, formats.seatDisk.version + 1]) {
+      const disk = { version, stores: { identity: [['seat', 'its key']] } } as const;
+      const inUse = await restoreDisk(factory, id, disk);
+      const events: string[] = [];
+      inUse.onversionchange = () => {
+        events.push('versionchange');
+        inUse.close();
+      };
+      const opened = await openSeatDb(platform, id, 'existing');
+      expect(opened).toMatchObject({ ok: false, why: 'otherVersion' });
+      expect(events).toEqual([]);
+      inUse.close();
+      expect(await dumpDisk(factory, id)).toEqual(disk);
+    }
   });
 }

@@ -3,7 +3,9 @@ import { describe, expect, test } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { delay } from '#runtime/tab/clock.ts';
 import { deleteSeatDb } from '#runtime/tab/storage/seat-db.ts';
+import { formats } from '#runtime/version/formats.ts';
 import { notices } from '#ui/base/kit/words/notices.ts';
+import { dumpDisk, restoreDisk } from '../../formats/seat-disk.ts';
 import { nonEmpty, present } from '../../setup/present.ts';
 import type { Classroom } from '../classroom.ts';
 import type { Person } from '../person.ts';
@@ -286,6 +288,50 @@ describe('a lost disk', () => {
       await expectPage(room, ben.tab, diskIsGone);
     }, two));
 });
+
+/** Lets time pass until `work` is done. */
+async function finish<T>(room: Classroom, work: Promise<T>): Promise<T> {
+  let isDone = false;
+  const watched = work.finally(() => (isDone = true));
+  await waitFor(room, 1_000, () => isDone);
+  return watched;
+}
+
+test.each([
+  ['an older', formats.seatDisk.version - 1],
+  ['a newer', formats.seatDisk.version + 1],
+])(
+  'a disk of %s version gets a sentence and stays as it is; its person joins with a new key',
+  (which, version) =>
+    inRoom(async (room, [ana, , cleo]) => {
+      const { id } = sessionOf(cleo);
+      await write(room, cleo, 'before');
+      cleo.tab.close();
+      const rooms = await openTab(room, cleo, roomsAddress);
+      const factory = present(rooms.page).platform.indexedDB();
+      const disk = { ...(await finish(room, dumpDisk(factory, id))), version };
+      expect(present(disk.stores['journal'])).not.toEqual([]);
+      (await finish(room, restoreDisk(factory, id, disk))).close();
+      const sentence = `This seat is from ${which} version of Synod`;
+
+      await finish(room, appOf(rooms).goHome());
+      expect(appOf(rooms).seatOffers).toEqual([]);
+      expect(appOf(rooms).seatVersionProblem).toContain(sentence);
+
+      // The same tab as before, after an upgrade of the site.
+      const tab = new Tab(room.world, cleo.browser, cleo.tab.address, cleo.tab.notes);
+      await expectPage(room, tab, 'This version of Synod cannot open your seat');
+      expect(appOf(tab).place).toMatchObject({ detail: expect.stringContaining(sentence) });
+
+      appOf(tab).askName(codeOf(room));
+      void appOf(tab).join(codeOf(room), 'Cleo again');
+      expect(await waitForEpoch(room, tab)).not.toBe(id);
+      cleo.tab = tab;
+      await write(room, cleo, 'after', screensMsMax);
+      await expectOnScreens(room, [ana], keysOn, ['after', 'before']);
+      expect(await finish(room, dumpDisk(factory, id))).toEqual(disk);
+    }),
+);
 
 test('browsers that close the disks of their tabs, as iPhones do when they sleep, lose no seat and no write', () =>
   inRoom(async (room, [ana, ben, cleo]) => {

@@ -8,6 +8,7 @@ import { runScript, runSeed } from '#runtime/simulator/run.ts';
 import { scriptProblem, stepsFor } from '#runtime/simulator/scripts/script-check.ts';
 import { scriptIn } from '#runtime/simulator/scripts/script-link.ts';
 import { Timeline } from '#ui/screens/alone/timeline.ts';
+import { formats } from '#runtime/version/formats.ts';
 import { harnessOf, sampled } from '../../protocols/fixtures/harnesses.ts';
 import { played } from '../../ui/screens/alone/played.ts';
 import { codeOf, script, times, write } from './scripts.ts';
@@ -41,7 +42,11 @@ test.each<[string, string | Script, string]>([
   ['no such client', one({ type: 'retry', at: 0, client: 1 }), 'names client 1'],
   ['no such core', one({ type: 'heal', at: 0, core: [0, 3] }), 'names machine 3'],
   ['no such path', one({ type: 'mend', at: 0, from: [0], to: [4] }), 'machine or client 4'],
-  ['a past of nobody', script({}, { past: { base: null, lives: [] } }), 'one past for each'],
+  [
+    'a past of nobody',
+    script({}, { past: { version: formats.savedRun.version, base: null, lives: [] } }),
+    'one past for each',
+  ],
 ])('[T9] a link with %s is refused before it plays', (_, content, sentence) => {
   expect(() => scriptIn('2.3', codeOf(content))).toThrow(sentence);
 });

@@ -6,6 +6,7 @@ import {
   type ScriptStep,
   type ScriptWorld,
 } from '#protocols/shared/checking/schedule.ts';
+import { formats } from '#runtime/version/formats.ts';
 import { r } from '../../protocols/fixtures/ids.ts';
 
 export function script(more: Partial<Script> = {}, world: Partial<ScriptWorld> = {}): Script {
@@ -51,7 +52,10 @@ export function withPast(...events: readonly { type: string }[]): Script {
     const inputs = i === 0 ? events.map((event) => ({ event })) : [];
     return { id: r(i), incarnation: 1, inputs, sent: [] };
   });
-  return script({ protocol: 'multipaxos' }, { past: { base: null, lives } });
+  return script(
+    { protocol: 'multipaxos' },
+    { past: { version: formats.savedRun.version, base: null, lives } },
+  );
 }
 
 export const codeOf = (text: string | object): string =>

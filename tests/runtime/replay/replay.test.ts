@@ -219,12 +219,6 @@ describe('a file', () => {
     expect(words.lives[0]?.result).toMatch(/It ran version 99 of Raft; this is version \d+\./);
   });
 
-  test('from before effects named their writers is still equal', async () => {
-    const older = raft.map((one) => ({ ...one, text: one.text.replace(/,"writer":"\w+"/g, '') }));
-    expect(older).not.toEqual(raft);
-    expect(await played('raft', older)).toMatchObject({ state: 'equal' });
-  });
-
   test('without values says that it cannot be replayed', async () => {
     const words = await played('raft', life, { run: { anonymous: true } });
     expect(words.lives[0]?.result).toContain('Names and values were left out');

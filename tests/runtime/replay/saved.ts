@@ -5,13 +5,14 @@ import type { Genesis } from '#runtime/room/epoch/genesis.ts';
 import type { LifeLine, RunLine } from '#runtime/room/recording/lines.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
 import { gzip, joined, lineOf } from '#runtime/room/recording/text.ts';
+import { formats } from '#runtime/version/formats.ts';
 import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
 import { livesOf, type Life, type Size } from '../../protocols/fixtures/lives.ts';
 
 export const code = '0123456789abcdef';
 export const run: RunLine = {
   type: 'run',
-  version: 1,
+  version: formats.savedRun.version,
   room: 'K7PQ2X',
   savedAt: 0,
   anonymous: false,

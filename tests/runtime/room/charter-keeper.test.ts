@@ -37,13 +37,12 @@ let deputy: CharterKeeper;
 let guest: CharterKeeper;
 
 interface Hooks {
-  readonly get?: () => unknown;
   readonly put?: () => unknown;
   readonly adopted?: (news: Adopted) => void;
 }
 
-function keeperOf(keys: Keys, { get, put, adopted }: Hooks = {}): CharterKeeper {
-  const seat = { id: keys.id, signer: keys, get, put: put ?? (() => undefined) };
+function keeperOf(keys: Keys, { put, adopted }: Hooks = {}): CharterKeeper {
+  const seat = { id: keys.id, signer: keys, put: put ?? (() => undefined) };
   return new CharterKeeper({
     platform: browserThread,
     seat: seat as unknown as CharterKeeperOptions['seat'],
@@ -257,15 +256,6 @@ describe('when two facilitators order at once', () => {
     await spread();
     expect(guest.newest?.charter).toMatchObject({ frozen: null, lies: false });
   });
-});
-
-test('a stored charter of an older version is left unread, and the founder begins again', async () => {
-  const value = { charter: { version: 6, room: code }, succession: [] };
-  const keeper = keeperOf(ana, { get: () => ({ ok: true, value }) });
-  await keeper.load();
-  expect(keeper.newest).toBeNull();
-  await keeper.order(() => ({}));
-  expect(keeper.newest?.charter).toMatchObject({ version: 7, genesis: null });
 });
 
 test('an order is not lost if the next one arrives while the disk still writes it', async () => {

@@ -178,7 +178,6 @@ test.each<[string, () => Uint8Array, string]>([
     () => Buffer.concat([Buffer.from('1f8b0808000000000003', 'hex'), Buffer.alloc(1e7, 'a')]),
     'has no text',
   ],
-  ['a newer version', () => gzipSync(textOf({ ...run, version: 2 })), 'a newer version'],
 ])('[T9] a file with %s gets one sentence', async (_, file, sentence) => {
   const outcome = await replay(new Uint8Array(file()), () => undefined);
   expect(outcome).toEqual({ ok: false, error: expect.stringContaining(sentence) as string });

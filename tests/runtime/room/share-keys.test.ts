@@ -34,6 +34,7 @@ import { checkTranscript } from '#runtime/replay/verify/transcript.ts';
 import { vote } from '../../protocols/hotstuff/testimony.ts';
 import { founderOf } from '#signaling/rules/authority.ts';
 import { browserThread } from '#runtime/platform/browser-thread.ts';
+import { formats } from '#runtime/version/formats.ts';
 import { firstOrder } from './first-order.ts';
 
 const room = 'K7PQ2X';
@@ -77,7 +78,8 @@ function genesisWith(change: Partial<ShareKey> = {}, rest: Partial<Genesis> = {}
 
 const opening = async (genesis: Genesis) => {
   const signature = bytesToHex(await at(signers, 0).sign(utf8ToBytes(genesisText(genesis))));
-  return { type: 'genesis', genesis, publicKey: keyOf(0), signature } as const;
+  const { version } = formats.transcript;
+  return { type: 'genesis', version, genesis, publicKey: keyOf(0), signature } as const;
 };
 
 /** For the members of the room, and for whoever verifies its transcript. */

@@ -53,6 +53,7 @@
   <Rooms
     {actions}
     offers={app?.seatOffers ?? []}
+    seatVersionProblem={app?.seatVersionProblem ?? ''}
     meeting={app?.rendezvous ?? null}
     problem={app?.problem ?? ''}
     busy={app?.busy ?? waiting}

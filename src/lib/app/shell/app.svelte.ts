@@ -10,6 +10,7 @@ import {
   forgetSeat,
   openSeat,
   resumeSeat,
+  seatVersionProblem,
   wipe,
   type Seat,
   type SeatOutcome,
@@ -65,6 +66,8 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
   memberCode = $state.raw<Code | null>(null);
   signaling = $state.raw<SignalingState>({ state: 'closed' });
   seatOffers = $state.raw<readonly SeatOfferView[]>([]);
+  /** Why a seat of this browser is not among {@link seatOffers}; empty if none has another version. */
+  seatVersionProblem = $state('');
   problem = $state('');
   busy = $state(false);
   readonly rendezvous: RendezvousChoice;
@@ -127,6 +130,7 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
     this.seatOffers = await seatOffers(this.platform);
     this.problem = (await whyNoSeats(this.platform)) || this.problem;
     if (!(await this.rendezvous.isReachable())) this.problem ||= needsNetwork;
+    this.seatVersionProblem = await seatVersionProblem(this.platform);
   }
 
   /**

@@ -56,6 +56,7 @@ export async function troubleOfSeat(
 ): Promise<[trouble: PageProblem, detail: string]> {
   if (why === 'held') return ['duplicatedTab', ''];
   if (why === 'lost') return ['lostStorage', error];
+  if (why === 'otherVersion') return ['otherSeatVersion', error];
   // If the browser stores nothing, no other advice would help.
   return [(await refusesDisk(platform)) ? 'noStorage' : 'problem', error];
 }

@@ -8,7 +8,7 @@ import type { Sandbox } from '#protocols/shared/contract/sandbox.ts';
 import { Service } from '#protocols/shared/contract/service.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { budgets } from '#runtime/budget/limits.ts';
-import { deviceSettingsSchema, soundDevice } from '#runtime/controls/actions.ts';
+import { soundDevice } from '#runtime/controls/actions.ts';
 import { settingOf } from '#runtime/room/epoch/genesis.ts';
 import type { LifeEnd, LifeLine, SavedLine } from '#runtime/room/recording/lines.ts';
 import { coresOf, type CreateCore } from '#runtime/tab/replica/cores.ts';
@@ -187,8 +187,7 @@ export class ReplayedLife implements MarkedLife {
       if (line.type === 'step') this.#step(line);
       else if (line.type === 'lies') await this.#behave(line.behaviours);
       else if (line.type === 'disk') this.#disk = mapOf(line.records);
-      else if (line.type === 'device')
-        this.device = v.parse(deviceSettingsSchema, { ...soundDevice, ...line.device });
+      else if (line.type === 'device') this.device = line.device;
       else if (line.type === 'end') this.end = line.why;
       else if (++this.#proofCount <= budgets.recording.proofsMax) {
         this.proofs.set(this.steps, [...(this.proofs.get(this.steps) ?? []), line.message]);

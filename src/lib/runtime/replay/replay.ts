@@ -11,6 +11,7 @@ import { genesisDigest } from '#runtime/room/epoch/genesis.ts';
 import { isHead, parseLine, type LifeLine, type RunLine } from '#runtime/room/recording/lines.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
 import { readLines } from '#runtime/room/recording/text.ts';
+import { FormatVersionError } from '#runtime/version/formats.ts';
 import { ReplayedLife, type LifePosition } from './life.ts';
 
 export interface Replayed {
@@ -22,7 +23,7 @@ export interface Replayed {
 
 export type ReplayOutcome =
   | ({ readonly ok: true } & Replayed)
-  /** `error` says why this is no saved run, where it is damaged, or which budget it exceeds. */
+  /** `error` says why this is no saved run of this version, where it is damaged, or which budget it exceeds. */
   | { readonly ok: false; readonly error: string };
 
 /** Called before each line, with the share of the file that is done, from 0 to 1, and the member that is played. */
@@ -55,6 +56,7 @@ export async function replay(
     const why = error instanceof Error ? error.message : String(error);
     const { run, number } = reader;
     if (error instanceof OverBudget) return failure(`The file is too much to play: ${why}.`);
+    if (!run && error instanceof FormatVersionError) return failure(why);
     if (!run) return failure(`${noRun} (${why})`);
     return failure(`The file is damaged at or after line ${number}: ${why}.`);
   }

@@ -191,7 +191,6 @@ describe('links and files', () => {
   });
 
   test.each([
-    [{ ...agenda, version: 2 }, 'needs a newer version'],
     [agendaWith(question, { ...question, answers: ['one'] }), 'Item 2 in the file is damaged'],
     [agendaWith({ ...question, text: 'x'.repeat(501) }), 'Item 1 in the file is longer'],
     [agendaWith(...Array.from({ length: 41 }, () => question)), 'The agenda in the file is longer'],

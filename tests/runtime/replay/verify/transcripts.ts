@@ -11,6 +11,8 @@ import { transcriptLines } from '#protocols/shared/kit/evidence/transcript.ts';
 import { genesisText, type Genesis } from '#runtime/room/epoch/genesis.ts';
 import { identityOf, type Identity } from '#runtime/room/seats/identity.ts';
 import { verificationContextOf } from '#runtime/room/accountability/verification.ts';
+import { formats } from '#runtime/version/formats.ts';
+import { protocols, type ProtocolName } from '#protocols/registry.ts';
 
 /** A fixed key pair for each number. */
 const identity = (i: number): Identity => identityOf(new Uint8Array(32).fill(i + 1));
@@ -24,7 +26,7 @@ export const genesis: Genesis = {
   room: 'ABCD',
   epoch: 1,
   protocol: 'pbft',
-  protocolVersion: 1,
+  protocolVersion: protocols.pbft.version,
   profile: 'wifi',
   roster: seats.map(({ id, publicKey }, i) => ({
     id,
@@ -36,6 +38,13 @@ export const genesis: Genesis = {
   switches: [],
   createdAt: 1_000,
 };
+
+/** The same room under another protocol. */
+export const genesisFor = (protocol: ProtocolName): Genesis => ({
+  ...genesis,
+  protocol,
+  protocolVersion: protocols[protocol].version,
+});
 
 export const verification = verificationContextOf(genesis);
 export const seatOf = (i: number) => (seats[i] as Identity).id;
@@ -53,7 +62,8 @@ export function by<B extends Statement>(i: number, body: B, { domain } = verific
 /** The first line, signed by the facilitator. */
 export function opening(of: Genesis = genesis) {
   const publicKey = bytesToHex(facilitator.publicKey);
-  return { genesis: of, publicKey, signature: signText(genesisText(of), facilitator) };
+  const { version } = formats.transcript;
+  return { version, genesis: of, publicKey, signature: signText(genesisText(of), facilitator) };
 }
 
 export function transcript({

@@ -13,7 +13,15 @@ import { verificationContextOf } from '#runtime/room/accountability/verification
 import { checkTranscript } from '#runtime/replay/verify/transcript.ts';
 import { certificate, commit, prePrepare, viewChange } from '../../../protocols/pbft/testimony.ts';
 import { phaseVote, vote } from '../../../protocols/hotstuff/testimony.ts';
-import { by, genesis, verification, opening, seatOf, transcript } from './transcripts.ts';
+import {
+  by,
+  genesis,
+  genesisFor,
+  verification,
+  opening,
+  seatOf,
+  transcript,
+} from './transcripts.ts';
 import { isFullSize } from '../../../setup/size.ts';
 
 const votes = (signers: readonly number[], name: string) =>
@@ -48,7 +56,7 @@ describe('a valid transcript', () => {
   });
 
   test('[TMS15] a fork names the liars also if their prevotes stand only in evidence', () => {
-    const of = { ...genesis, protocol: 'tendermint' } as const;
+    const of = genesisFor('tendermint');
     const context = verificationContextOf(of);
     const at = (round: number) => ({ height: 1, round, digest: `${round}`.repeat(64) });
     const precommit = (i: number, round: number) =>
@@ -80,7 +88,7 @@ describe('a valid transcript', () => {
     '[BH13, V2] a fork by %s: the evidence names both liars',
     (protocol) => {
       const cast = protocol === 'basichotstuff' ? phaseVote.bind(null, 'prepare') : vote;
-      const of = { ...genesis, protocol };
+      const of = genesisFor(protocol);
       const verification = verificationContextOf(of);
       const certificates = [
         [0, 2, 3].map((i) => by(i, cast(7, 'a'), verification)),
@@ -174,7 +182,7 @@ describe('without a genesis nothing can be checked', () => {
     ],
     [
       'a protocol that signs nothing',
-      { type: 'genesis', ...opening({ ...genesis, protocol: 'raft' }) },
+      { type: 'genesis', ...opening(genesisFor('raft')) },
       'nobody signs',
     ],
   ])('%s', (_what, first, reason) => {

@@ -29,7 +29,7 @@ test.each([
   expect(replicas.map((one) => one.condition)).toEqual([condition, 'running', 'running']);
 });
 
-test('a link fault is stored under the names that scripts have always had, and is read back unchanged', async () => {
+test('a link fault becomes a step of the script, and is read back unchanged', async () => {
   const shares = { loss: 250, duplicate: 50, reorder: 1_000 };
   const peer = replicaNumbered(2);
   const fault: LinkFault = { peer, cut: 'in', delayMs: 200, jitterMs: 25, ...shares };

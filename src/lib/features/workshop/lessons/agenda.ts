@@ -1,10 +1,12 @@
 /**
- * A lecturer's plan for an hour, as plain data. It is also the format of links and files, so nothing in it is renamed.
+ * A lecturer's plan for an hour, as plain data. It is also the format of links, files and the browser's notes. Every
+ * saved agenda must still open, so nothing in it is renamed.
  * The schema accepts unfinished items, because the editor saves every change: {@link faultOf} says what is missing.
  */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/client.ts';
 import { textSchema, type Frozen } from '#protocols/shared/contract/summary.ts';
+import { formatProblem } from '#runtime/version/formats.ts';
 
 export const agendaVersion = 1;
 
@@ -58,6 +60,14 @@ export const agendaSchema = v.strictObject({
   items: v.pipe(v.array(itemSchema), v.maxLength(itemsMax)),
 });
 export type Agenda = Frozen<v.InferOutput<typeof agendaSchema>>;
+
+const anyVersionSchema = v.object({ version: v.number(), items: v.array(v.unknown()) });
+
+/** One sentence if `data` is an agenda of another version; else `null`. */
+export const agendaVersionProblem = (data: unknown): string | null =>
+  v.is(anyVersionSchema, data)
+    ? formatProblem({ name: 'agenda', version: agendaVersion }, data.version)
+    : null;
 
 /** The running item, from 0, and how many the agenda has. */
 export const placeSchema = v.strictObject({ index: integerSchema, count: integerSchema });

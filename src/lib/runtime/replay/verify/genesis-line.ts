@@ -8,9 +8,12 @@ import { isAcceptableKey, memberIdOf } from '#protocols/shared/contract/keys.ts'
 import { genesisSchema, genesisText, publicKeySchema } from '#runtime/room/epoch/genesis.ts';
 import { isGoodSignature } from '#runtime/room/accountability/verification.ts';
 import { shareKeyProblemNow } from '#runtime/room/accountability/share-keys.ts';
+import { formats } from '#runtime/version/formats.ts';
 
 export const genesisLineSchema = v.strictObject({
   type: v.literal('genesis'),
+  /** Of the transcript's format. */
+  version: v.literal(formats.transcript.version),
   genesis: genesisSchema,
   /** The facilitator's key. */
   publicKey: publicKeySchema,

@@ -21,6 +21,7 @@ import { parseJson } from '#runtime/budget/json.ts';
 import { budgets } from '#runtime/budget/limits.ts';
 import type { Genesis } from '#runtime/room/epoch/genesis.ts';
 import { verificationContextOf } from '#runtime/room/accountability/verification.ts';
+import { formatProblem, formats } from '#runtime/version/formats.ts';
 import { genesisLineSchema, genesisProblem, type GenesisLine } from './genesis-line.ts';
 
 export interface Problem {
@@ -107,13 +108,19 @@ function parse(text: string): { readonly json: unknown } | string {
 
 function open(value: unknown, spend: () => void): Check | string {
   const opening = v.safeParse(genesisLineSchema, value, { abortEarly: true });
-  if (!opening.success) return `not a genesis: ${issueText(opening.issues[0])}`;
+  if (!opening.success) {
+    const { type, version } = Object(value) as Readonly<Record<string, unknown>>;
+    const mismatch = type === 'genesis' ? formatProblem(formats.transcript, version) : null;
+    return mismatch ?? `not a genesis: ${issueText(opening.issues[0])}`;
+  }
   const problem = genesisProblem(opening.output);
   if (problem !== null) return problem;
   const { genesis } = opening.output;
-  const { accountability, title } = protocolNamed(genesis.protocol);
+  const { accountability, title, version } = protocolNamed(genesis.protocol);
   if (!accountability) return `in ${title} nobody signs messages: there is nothing to check`;
-  return new Check(opening.output, accountability, spend);
+  // The rules of another version of the protocol could convict an honest replica.
+  const mismatch = formatProblem({ ...formats.transcript, version }, genesis.protocolVersion);
+  return mismatch ?? new Check(opening.output, accountability, spend);
 }
 
 function issueText(issue: v.BaseIssue<unknown>): string {

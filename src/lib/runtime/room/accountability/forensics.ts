@@ -32,6 +32,7 @@ import {
 } from '../messages.ts';
 import type { SessionNews } from '../session.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
+import { formats } from '#runtime/version/formats.ts';
 
 /** Lies that the screen of a lying replica remembers. */
 const liesMax = 60;
@@ -274,7 +275,7 @@ export class RoomForensics {
     const { self: replica } = this.#options;
     const own = (testimony?.certificates ?? []).map((votes) => ({ replica, votes }));
     const lines = transcriptLines({
-      genesis: charter.genesis,
+      genesis: { version: formats.transcript.version, ...charter.genesis },
       statements: [...(testimony?.statements ?? []), ...cases.grounds],
       certificates: [...own, ...(cases.fork?.sides ?? [])],
       evidence: cases.convictions,

@@ -107,10 +107,7 @@ export class CharterKeeper {
     return this.#newest ? facilitatorsOf(this.#newest.order) : [this.#options.founder];
   }
 
-  /**
-   * Loads the charter that this seat had before a reload. One of an older version is left unread: the founder's tab
-   * then writes a first charter, and the room begins again in its lobby.
-   */
+  /** Loads the charter that this seat had before a reload. */
   async load(): Promise<void> {
     const kept = await this.#options.seat.get(recordKey(this.#options.code));
     if (!kept.ok || kept.value === undefined) return;

@@ -11,6 +11,7 @@ import { nameSchema } from '#signaling/rules/names.ts';
 import { parseJson } from '#runtime/budget/json.ts';
 import { budgets } from '#runtime/budget/limits.ts';
 import { deviceSettingsSchema } from '#runtime/controls/actions.ts';
+import { formatProblem, formats, FormatVersionError } from '#runtime/version/formats.ts';
 import { roomFieldSchema, genesisSchema } from '../epoch/genesis.ts';
 import { sourceSchema } from '../files/messages.ts';
 
@@ -48,7 +49,7 @@ const listOf = <T>(item: v.GenericSchema<unknown, T>, lengthMax: number) =>
 
 const runSchema = v.strictObject({
   type: v.literal('run'),
-  version: v.literal(1),
+  version: v.literal(formats.savedRun.version),
   /** Empty if the file is anonymous. */
   room: roomFieldSchema,
   /** Milliseconds since 1970 on the machine that saved the run. */
@@ -124,22 +125,21 @@ const lineSchema = v.variant('type', [
     at: integerSchema,
     records: v.array(v.strictTuple([v.string(), v.unknown()])),
   }),
-  /** An older file lacks the settings that came later. */
-  v.strictObject({ type: v.literal('device'), device: v.partial(deviceSettingsSchema) }),
+  v.strictObject({ type: v.literal('device'), device: deviceSettingsSchema }),
   /** Evidence or a fork that the page knew by then, as a room message. Readers must verify it. */
   v.strictObject({ type: v.literal('proof'), message: v.unknown() }),
   endSchema,
 ]);
 export type SavedLine = v.InferOutput<typeof lineSchema>;
 
-/** @throws OverBudget, or another error if `text` is no line. No message repeats foreign text */
+/** @throws OverBudget, FormatVersionError, or another error if `text` is no line. No message repeats foreign text */
 export function parseLine(text: string): SavedLine {
   const value = parseJson(text);
   const line = v.safeParse(lineSchema, value, { abortEarly: true });
   if (line.success) return line.output;
   const { type, version } = Object(value) as Readonly<Record<string, unknown>>;
-  const isNewer = type === 'run' && typeof version === 'number' && version > 1;
-  throw new Error(isNewer ? 'a newer version of Synod wrote it' : 'a line has the wrong form');
+  const problem = type === 'run' ? formatProblem(formats.savedRun, version) : null;
+  throw problem ? new FormatVersionError(problem) : new Error('a line has the wrong form');
 }
 
 /** Whether a line that Synod wrote is the head of a life. It needs no parsing. */

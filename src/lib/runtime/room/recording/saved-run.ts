@@ -7,6 +7,7 @@ import { Filing, type Filed } from './filing.ts';
 import type { RunLine } from './lines.ts';
 import type { ReceivedRecordings } from './recordings.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
+import { formats } from '#runtime/version/formats.ts';
 import { gzip, joined, lineOf } from './text.ts';
 
 export interface SaveProgress {
@@ -62,7 +63,7 @@ export async function savedRun(session: RoomSession, options: SaveOptions): Prom
   );
   const head: RunLine = {
     type: 'run',
-    version: 1,
+    version: formats.savedRun.version,
     room: anonymizer ? '' : session.options.code,
     savedAt: session.options.clock.wallClock(),
     anonymous: options.anonymous,

@@ -5,7 +5,7 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { PersistOutcome } from '#runtime/host/storage.ts';
-import { deleteSeatDb } from '#runtime/tab/storage/seat-db.ts';
+import { deleteSeatDb, type OpenDbFailure } from '#runtime/tab/storage/seat-db.ts';
 import {
   addToIndex,
   allSeats,
@@ -36,11 +36,12 @@ export type SeatOutcome =
   | { readonly ok: true; readonly seat: Seat }
   /**
    * `none`: this tab never had a seat here. `held`: another tab has it, so this one is a duplicate. `lost`: its disk is
-   * gone, so this person can only continue as a new member. `failed`: it may work later. `error` is the same in words.
+   * gone, so this person can only continue as a new member. `otherVersion`: the same, but the disk is still there, and
+   * another version of Synod can open it. `failed`: it may work later. `error` is the same in words.
    */
   | {
       readonly ok: false;
-      readonly why: 'none' | 'held' | 'lost' | 'failed';
+      readonly why: 'none' | 'held' | OpenDbFailure['why'];
       readonly error: string;
     };
 
@@ -81,13 +82,13 @@ export async function openSeat(platform: PagePlatform, id: MemberId): Promise<Se
   if (!claimed.ok) {
     return { ok: false, why: claimed.held ? 'held' : 'failed', error: claimed.error };
   }
-  const refuse = (why: 'lost' | 'failed', error: string): SeatOutcome => {
+  const refuse = (why: OpenDbFailure['why'], error: string): SeatOutcome => {
     claimed.claim.release();
     return { ok: false, why, error };
   };
   const gone = new Notice();
   const opened = await SeatRecords.open(platform, id, gone.give);
-  if (!opened.ok) return refuse(opened.lost ? 'lost' : 'failed', opened.error);
+  if (!opened.ok) return refuse(opened.why, opened.error);
   const { records } = opened;
   const updated = await records.update((facts) => ({
     ...facts,
@@ -139,6 +140,16 @@ export async function offers(platform: PagePlatform, room?: string): Promise<Sea
     .sort((a, b) => b.lastSeen - a.lastSeen);
 }
 
+/** {@link offers} omits seats of another version. Resolves to the sentence for one; empty if this browser has none. */
+export async function seatVersionProblem(platform: PagePlatform): Promise<string> {
+  for (const id of await allSeats(platform)) {
+    const opened = await SeatRecords.open(platform, id);
+    if (opened.ok) opened.records.close();
+    else if (opened.why === 'otherVersion') return opened.error;
+  }
+  return '';
+}
+
 /** Deletes key and log of one seat. Tabs that hold it close its disk, and learn of it by {@link Seat.onGone}. */
 export async function forgetSeat(platform: PagePlatform, id: MemberId): Promise<PersistOutcome> {
   const outcome = await deleteSeatDb(platform, id);
@@ -173,7 +184,7 @@ export async function wipe(platform: PagePlatform, seat: Seat): Promise<SeatOutc
 async function readFacts(platform: PagePlatform, id: MemberId): Promise<SeatFacts | null> {
   const opened = await SeatRecords.open(platform, id);
   if (!opened.ok) {
-    if (opened.lost) dropFromIndex(platform, id);
+    if (opened.why === 'lost') dropFromIndex(platform, id);
     return null;
   }
   opened.records.close();

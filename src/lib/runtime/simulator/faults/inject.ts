@@ -141,7 +141,7 @@ function freeze({ network, machines, clients, queue }: Simulation): void {
   clients.freeze();
 }
 
-/** It also ends every drift. Stored scripts rely on that; to keep a drift, a script sets it again. */
+/** It also ends every drift. To keep a drift, a script sets it again. */
 function unfreeze({ network, machines, clients }: Simulation): void {
   network.unfreeze();
   for (const machine of machines) machine.drift(0);

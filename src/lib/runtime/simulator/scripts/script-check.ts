@@ -11,6 +11,7 @@ import { switchesProblem, votersMinOf } from '#protocols/shared/contract/switche
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
 import { parseJson } from '#runtime/budget/json.ts';
 import { budgets, grouped, mebibytes } from '#runtime/budget/limits.ts';
+import { formatProblem, formats } from '#runtime/version/formats.ts';
 
 const budget = budgets.script;
 /** Of a foreign text in an error. */
@@ -26,6 +27,11 @@ export type ReadScript =
 
 const tooManySteps = `it has more than ${grouped(budget.stepsMax)} steps.`;
 
+/** Fits a script that continues a saved run of any version. */
+const withPastSchema = v.object({
+  world: v.object({ past: v.object({ version: v.optional(v.unknown()) }) }),
+});
+
 export function scriptFrom(text: string): ReadScript {
   let value: unknown;
   try {
@@ -38,6 +44,10 @@ export function scriptFrom(text: string): ReadScript {
   if (Array.isArray(steps) && steps.length > budget.stepsMax) {
     return { ok: false, isScript: true, error: tooManySteps };
   }
+  const mismatch =
+    v.is(withPastSchema, value) && formatProblem(formats.savedRun, value.world.past.version);
+  if (mismatch)
+    return { ok: false, isScript: true, error: `it continues a saved run. ${mismatch}` };
   const checked = v.safeParse(scriptSchema, value, { abortEarly: true });
   if (!checked.success) {
     const [issue] = checked.issues;

@@ -2,13 +2,13 @@
 import type { Script } from '#protocols/shared/checking/schedule.ts';
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import { linkLetters, linkText } from '#runtime/budget/packed.ts';
+import { formatProblem, formats } from '#runtime/version/formats.ts';
 import { scriptFrom, scriptProblem } from './script-check.ts';
 
-/** Grows whenever the simulator plays the same script in another way. */
-const simulatorVersion = 2;
+const damaged = 'The link is incomplete or damaged.';
 
 const versionFor = ({ protocol }: Script): string =>
-  `${simulatorVersion}.${protocolNamed(protocol as ProtocolName).version}`;
+  `${formats.scriptLink.version}.${protocolNamed(protocol as ProtocolName).version}`;
 
 /**
  * The address of `script` within the page; `null` if it would be over the budget of a link. It names the versions of the simulator and
@@ -27,14 +27,13 @@ export interface LinkedScript {
 
 /** @throws an error that says why the link cannot be played */
 export function scriptIn(version: string, code: string): LinkedScript {
-  if (!/^\d{1,6}\.\d{1,6}$/.test(version)) throw new Error('The link is incomplete or damaged.');
-  const read = scriptFrom(linkText(code));
+  if (!/^\d{1,6}\.\d{1,6}$/.test(version)) throw new Error(damaged);
+  const text = linkText(code);
+  if (text === '') throw new Error(damaged);
+  const read = scriptFrom(text);
   if (!read.ok) {
-    throw new Error(
-      read.isScript
-        ? `The link cannot be played: ${read.error}`
-        : `The link is incomplete or damaged, or this page cannot play version ${version}.`,
-    );
+    if (read.isScript) throw new Error(`The link cannot be played: ${read.error}`);
+    throw new Error(formatProblem(formats.scriptLink, Number.parseInt(version, 10)) ?? damaged);
   }
   const { script } = read;
   const own = versionFor(script);

@@ -145,14 +145,7 @@ export class Recorder {
 }
 
 /** Whether `effect` is the one that was recorded, whole or by its checksum. */
-export function isRecordedAs(effect: unknown, recorded: unknown): boolean {
-  if (isEqual(effect, recorded)) return true;
-  // Older recordings do not name the writer of an executed command.
-  const { writer, ...older } = Object(effect) as { readonly writer?: unknown };
-  return writer !== undefined && isEqual(older, recorded);
-}
-
-const isEqual = (effect: unknown, recorded: unknown): boolean =>
+export const isRecordedAs = (effect: unknown, recorded: unknown): boolean =>
   typeof recorded === 'number'
     ? checksumOfValue(effect) === recorded
     : JSON.stringify(effect) === JSON.stringify(recorded);

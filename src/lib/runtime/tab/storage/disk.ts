@@ -60,7 +60,8 @@ export class SeatDisk implements Storage {
     const opened = await SeatConnection.open(this.#platform, this.#member, 'existing', (why) =>
       this.#fail(why),
     );
-    if (!opened.ok) return this.#refuse(opened.error, opened.lost ? 'damaged' : 'unreadable');
+    if (!opened.ok)
+      return this.#refuse(opened.error, opened.why === 'lost' ? 'damaged' : 'unreadable');
     const { connection } = opened;
     const { db } = connection;
     try {

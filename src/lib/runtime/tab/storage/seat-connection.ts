@@ -4,11 +4,11 @@
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
-import { openSeatDb, type OpenDbOutcome, type SeatDb } from './seat-db.ts';
+import { openSeatDb, type OpenDbFailure, type OpenDbOutcome, type SeatDb } from './seat-db.ts';
 
 export type ConnectionOutcome =
   | { readonly ok: true; readonly connection: SeatConnection }
-  | Extract<OpenDbOutcome, { ok: false }>;
+  | OpenDbFailure;
 
 /** Whether `error` says that a transaction could not begin, because its connection is closed. */
 export const isClosedError = (error: unknown): boolean =>
@@ -75,7 +75,7 @@ export class SeatConnection {
     if (this.#isOver) return false;
     const opened = await this.#open();
     if (!opened.ok) {
-      if (opened.lost) this.#gone(opened.error);
+      if (opened.why === 'lost') this.#gone(opened.error);
       return false;
     }
     this.#db.close();

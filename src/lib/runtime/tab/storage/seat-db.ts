@@ -4,12 +4,13 @@
  * `statements`. Each has its own connection. In private windows, Chromium locks the whole database instead of one
  * store. So the page's transactions must be short, because the replica may be waiting for them.
  */
-import { wrap, type DBSchema, type IDBPDatabase } from 'idb';
+import { wrap, type DBSchema, type IDBPDatabase, type StoreNames } from 'idb';
 import { isMemberId, type MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
 import type { PersistOutcome } from '#runtime/host/storage.ts';
 import type { JournalRecord } from './journal.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
+import { formatProblem, formats } from '#runtime/version/formats.ts';
 
 export interface SeatSchema extends DBSchema {
   identity: { key: string; value: Json };
@@ -18,14 +19,22 @@ export interface SeatSchema extends DBSchema {
   statements: { key: [cluster: string, place: number]; value: { number: number; body: string } };
 }
 export type SeatDb = IDBPDatabase<SeatSchema>;
+const stores = ['identity', 'journal', 'statements'] satisfies StoreNames<SeatSchema>[];
 
-export type OpenDbOutcome =
-  | { readonly ok: true; readonly db: SeatDb }
-  /** `lost`: the database does not exist (any more); otherwise it exists, but could not be opened. */
-  | { readonly ok: false; readonly lost: boolean; readonly error: string };
+export interface OpenDbFailure {
+  readonly ok: false;
+  /**
+   * `lost`: the database does not exist (any more). `otherVersion`: another version of Synod wrote it, and it stays as
+   * it is. `failed`: it may open later.
+   */
+  readonly why: 'lost' | 'otherVersion' | 'failed';
+  /** The same in a sentence for people. */
+  readonly error: string;
+}
+export type OpenDbOutcome = { readonly ok: true; readonly db: SeatDb } | OpenDbFailure;
 
+/** The same in all versions, so that each finds the seats of the others. */
 const namePrefix = 'synod-seat-';
-const schemaVersion = 2;
 
 /** Milliseconds. Safari sometimes never answers an `open`; then a person should read why nothing happens. */
 const openMsMax = 10_000;
@@ -50,13 +59,15 @@ export async function openSeatDb(
   purpose: 'create' | 'existing',
   gone: (why: string) => void = () => undefined,
 ): Promise<OpenDbOutcome> {
-  let lost = false;
+  let isLost = false;
   try {
-    const request = platform.indexedDB().open(nameOf(member), schemaVersion);
-    request.onupgradeneeded = ({ oldVersion }) => {
-      lost = oldVersion === 0 && purpose === 'existing';
-      if (lost) request.transaction?.abort();
-      else addStores(request.result, oldVersion);
+    // Asking an older database for this version would upgrade it, and close it in the tabs that still use it.
+    const version = purpose === 'create' ? formats.seatDisk.version : undefined;
+    const request = platform.indexedDB().open(nameOf(member), version);
+    request.onupgradeneeded = () => {
+      isLost = purpose === 'existing';
+      if (isLost) request.transaction?.abort();
+      else for (const store of stores) request.result.createObjectStore(store);
     };
     const opening = (wrap(request) as Promise<unknown> as Promise<SeatDb>).then((opened) => {
       opened.onversionchange = () => {
@@ -67,24 +78,18 @@ export async function openSeatDb(
       return opened;
     });
     const db = await within(platform, opening, openMsMax);
-    if (db !== 'late') return { ok: true, db };
-    void opening.then((late) => late.close()).catch(() => undefined);
-    return {
-      ok: false,
-      lost: false,
-      error: 'The browser does not open its storage.',
-    };
+    if (db === 'late') {
+      void opening.then((late) => late.close()).catch(() => undefined);
+      return { ok: false, why: 'failed', error: 'The browser does not open its storage.' };
+    }
+    const problem = formatProblem(formats.seatDisk, db.version);
+    if (problem === null) return { ok: true, db };
+    db.close();
+    return { ok: false, why: 'otherVersion', error: problem };
   } catch (error) {
-    return { ok: false, lost, error: lost ? lostText : storageSentence(error) };
+    if (isLost) return { ok: false, why: 'lost', error: lostText };
+    return { ok: false, why: 'failed', error: storageSentence(error) };
   }
-}
-
-function addStores(db: IDBDatabase, oldVersion: number): void {
-  if (oldVersion < 1) {
-    db.createObjectStore('identity');
-    db.createObjectStore('journal');
-  }
-  db.createObjectStore('statements');
 }
 
 /** Deletes key and log of `member`. Also succeeds if the seat does not exist. */

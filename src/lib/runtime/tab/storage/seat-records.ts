@@ -7,7 +7,7 @@ import * as v from 'valibot';
 import { isMemberId, type MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
 import type { PersistOutcome } from '#runtime/host/storage.ts';
-import { storageSentence, type SeatDb } from './seat-db.ts';
+import { storageSentence, type OpenDbFailure, type SeatDb } from './seat-db.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 import { SeatConnection } from './seat-connection.ts';
 
@@ -38,7 +38,7 @@ export type SeatFacts = Readonly<v.InferOutput<typeof factsSchema>>;
 
 export type RecordsOutcome =
   | { readonly ok: true; readonly records: SeatRecords; readonly facts: SeatFacts }
-  | { readonly ok: false; readonly lost: boolean; readonly error: string };
+  | OpenDbFailure;
 export type UpdateOutcome =
   | { readonly ok: true; readonly facts: SeatFacts }
   | { readonly ok: false; readonly error: string };
@@ -73,7 +73,7 @@ export class SeatRecords {
       return { ok: true, records, facts };
     } catch (error) {
       records.close();
-      return { ok: false, lost: false, error: storageSentence(error) };
+      return { ok: false, why: 'failed', error: storageSentence(error) };
     }
   }
 
@@ -90,10 +90,10 @@ export class SeatRecords {
       const facts = factsOf(member, await opened.connection.db.get('identity', factsKey));
       if (facts) return { ok: true, records, facts };
       records.close();
-      return { ok: false, lost: true, error: 'The key of this seat cannot be read any more.' };
+      return { ok: false, why: 'lost', error: 'The key of this seat cannot be read any more.' };
     } catch (error) {
       records.close();
-      return { ok: false, lost: false, error: storageSentence(error) };
+      return { ok: false, why: 'failed', error: storageSentence(error) };
     }
   }
 

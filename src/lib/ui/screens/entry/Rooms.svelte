@@ -16,6 +16,8 @@
   interface Props {
     readonly actions: RoomsActions;
     readonly offers: readonly SeatOfferView[];
+    /** The sentence for a seat of another version, which is not among `offers`; empty if there is none. */
+    readonly seatVersionProblem: string;
     /** `null` until the code of rooms is loaded. */
     readonly meeting: Meeting | null;
     /** Why the last try did not work; empty if it did. */
@@ -25,7 +27,15 @@
     /** What the person brings from another page, for the new room. */
     readonly brings?: 'nothing' | 'agenda' | 'file';
   }
-  const { actions, offers, meeting, problem, busy, brings = 'nothing' }: Props = $props();
+  const {
+    actions,
+    offers,
+    seatVersionProblem,
+    meeting,
+    problem,
+    busy,
+    brings = 'nothing',
+  }: Props = $props();
 
   const startWords = {
     nothing:
@@ -79,9 +89,16 @@
         </Card>
       </div>
 
-      {#if offers.length > 0}
+      {#if offers.length > 0 || seatVersionProblem !== ''}
         <Card icon="person" title="Your seats in this browser">
-          <SeatOffers {offers} {busy} onResume={actions.resume} />
+          {#if offers.length > 0}<SeatOffers {offers} {busy} onResume={actions.resume} />{/if}
+          {#if seatVersionProblem !== ''}
+            <div class="listed">
+              <p>
+                A seat that cannot be opened <span class="small soft">{seatVersionProblem}</span>
+              </p>
+            </div>
+          {/if}
         </Card>
       {/if}
 

@@ -15,6 +15,7 @@ import type { Replayed } from '#runtime/replay/replay.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
 import { alone, scenarioOf } from '#ui/screens/alone/scenarios.ts';
 import type { Opening } from '#ui/screens/alone/world.svelte.ts';
+import { formats } from '#runtime/version/formats.ts';
 import { linesOf } from './saved-run.ts';
 
 /** A message that arrives later than this, in ms, is not looked for. */
@@ -63,7 +64,11 @@ export async function carriedOn(file: Bytes, replayed: Replayed, moment: number)
     return end === 'crashed' ? { type: 'crash', machine, write: 'kept' } : [];
   });
   const { script: plain } = alone(genesis.protocol, { ...genesis, nodes: ids.length }).scenario;
-  const past = { base: base ?? null, lives: await pastsOf(file, ids, newest) };
+  const past = {
+    version: formats.savedRun.version,
+    base: base ?? null,
+    lives: await pastsOf(file, ids, newest),
+  };
   const newcomers = ids.length - genesis.roster.length;
   const world = { ...plain.world, names: [...names.values()], newcomers, past };
   const script: Script = {

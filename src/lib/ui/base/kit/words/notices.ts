@@ -29,6 +29,7 @@ export type NoticeKind =
   | 'otherVersion'
   | 'noStorage'
   | 'lostStorage'
+  | 'otherSeatVersion'
   | 'duplicatedTab'
   | 'moved'
   | 'twin'
@@ -133,6 +134,11 @@ export const notices: Readonly<Record<NoticeKind, NoticeText>> = {
     title: 'The disk of your replica is gone',
     text: 'This browser deleted the key and the log of your replica. Browsers do this when space runs short, and Safari after seven days without a visit. With an empty log your replica could vote twice in one term, so your old seat stays empty. Come back with a new name: you can vote again when the facilitator starts the next epoch.',
     choices: [{ ...newSeat, label: 'Come back with a new name' }, home],
+  },
+  otherSeatVersion: {
+    title: 'This version of Synod cannot open your seat',
+    text: 'Its key and its log stay in this browser, unchanged. Join as somebody new. If you opened this room, start a new one.',
+    choices: [newSeat, home],
   },
   duplicatedTab: {
     title: 'This replica already runs in another tab',

@@ -7,6 +7,7 @@
   import {
     dropAgenda,
     editorAddress,
+    keptAgendaProblems,
     keptAgendas,
   } from '#features/workshop/ui/lessons/agendas/kept-agendas.ts';
   import OpenAgenda from '#features/workshop/ui/lessons/picker/OpenAgenda.svelte';
@@ -14,14 +15,20 @@
 
   /** The agendas of this browser, and the ways to begin one. */
   let kept = $state.raw(keptAgendas());
+  let problems = $state.raw(keptAgendaProblems());
+
+  function refresh() {
+    kept = keptAgendas();
+    problems = keptAgendaProblems();
+  }
 
   function drop(id: string) {
     dropAgenda(id);
-    kept = keptAgendas();
+    refresh();
   }
 </script>
 
-<svelte:window onstorage={() => (kept = keptAgendas())} />
+<svelte:window onstorage={refresh} />
 
 <div class="parts">
   <section class="surface stack">
@@ -53,7 +60,7 @@
   </section>
   <section class="kept surface stack">
     <h2>In this browser</h2>
-    {#if kept.length === 0}<p class="soft">You have no agenda yet.</p>{/if}
+    {#if kept.length + problems.length === 0}<p class="soft">You have no agenda yet.</p>{/if}
     <ul>
       {#each kept as { id, agenda, isForeign, changedAt } (id)}
         <li class="listed">
@@ -77,6 +84,9 @@
             onConfirm={() => drop(id)}
           />
         </li>
+      {/each}
+      {#each problems as problem, i (i)}
+        <li class="listed"><p class="soft">{problem}</p></li>
       {/each}
     </ul>
   </section>

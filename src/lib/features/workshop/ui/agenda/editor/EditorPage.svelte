@@ -1,7 +1,10 @@
 <script lang="ts">
   import { goto } from '$app/navigation';
   import { isSame } from '#protocols/shared/kit/same.ts';
-  import { keptAgenda } from '#features/workshop/ui/lessons/agendas/kept-agendas.ts';
+  import {
+    keptAgenda,
+    keptAgendaProblem,
+  } from '#features/workshop/ui/lessons/agendas/kept-agendas.ts';
   import Page from '#ui/base/site/Page.svelte';
   import { AgendaDraft } from './draft.svelte.ts';
   import Editor from './Editor.svelte';
@@ -13,6 +16,7 @@
     const kept = keptAgenda(id);
     return kept && new AgendaDraft(kept);
   });
+  const problem = $derived(keptAgendaProblem(id));
   let isHandout = $state(false);
 
   /** Otherwise the next change here would undo the work of another tab. */
@@ -26,9 +30,10 @@
 
 {#if !draft}
   <Page
-    title="This browser has no such agenda"
+    title={problem ? 'This agenda cannot be opened' : 'This browser has no such agenda'}
     section="learn"
-    lead="This address works only in the browser that made the agenda. To pass an agenda on, use its link or its file."
+    lead={problem ??
+      'This address works only in the browser that made the agenda. To pass an agenda on, use its link or its file.'}
   >
     <p><a class="button" href="#/agendas">Your agendas</a></p>
   </Page>

@@ -4,7 +4,11 @@ import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import { parseJson } from '#runtime/budget/json.ts';
 import { budgets, mebibytes } from '#runtime/budget/limits.ts';
 import { linkLetters, linkText } from '#runtime/budget/packed.ts';
-import { agendaSchema, agendaVersion, type Agenda } from '#features/workshop/lessons/agenda.ts';
+import {
+  agendaSchema,
+  agendaVersionProblem,
+  type Agenda,
+} from '#features/workshop/lessons/agenda.ts';
 
 const linkStart = '#/agenda/';
 
@@ -49,14 +53,8 @@ function agendaIn(text: string, from: 'link' | 'file'): Agenda {
   }
   const parsed = v.safeParse(agendaSchema, data, { abortEarly: true });
   if (parsed.success) return parsed.output;
-  const isNewer = v.is(
-    v.object({
-      version: v.pipe(v.number(), v.gtValue(agendaVersion)),
-      items: v.array(v.unknown()),
-    }),
-    data,
-  );
-  if (isNewer) throw new Error(`The ${from} needs a newer version of Synod. Reload this page.`);
+  const problem = agendaVersionProblem(data);
+  if (problem) throw new Error(problem);
   const [{ path, type }] = parsed.issues;
   const index = path?.[1]?.key;
   const what = typeof index === 'number' ? `Item ${index + 1}` : 'The agenda';

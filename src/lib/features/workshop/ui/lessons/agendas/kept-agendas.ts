@@ -1,6 +1,10 @@
 /** The agendas of this browser. Each is a note of its own, so that two tabs can edit two of them. */
 import * as v from 'valibot';
-import { agendaSchema, type Agenda } from '#features/workshop/lessons/agenda.ts';
+import {
+  agendaSchema,
+  agendaVersionProblem,
+  type Agenda,
+} from '#features/workshop/lessons/agenda.ts';
 import { browserNotes, tabNotes } from '#runtime/tab/storage/site-data.ts';
 
 const prefix = 'synod-agenda/';
@@ -30,13 +34,28 @@ export function keptAgenda(id: string): KeptAgenda | null {
   return parsed.success ? { ...parsed.output, id } : null;
 }
 
-/** The last changed comes first. */
-export function keptAgendas(): readonly KeptAgenda[] {
-  const keys = new Set(browserNotes.keys().filter((key) => key.startsWith(prefix)));
-  return [...keys]
-    .flatMap((key) => keptAgenda(key.slice(prefix.length)) ?? [])
-    .sort((a, b) => b.changedAt - a.changedAt);
+const anyVersionNoteSchema = v.pipe(v.string(), v.parseJson(), v.object({ agenda: v.unknown() }));
+
+/** One sentence if the agenda with this id has another version; else `null`. */
+export function keptAgendaProblem(id: string): string | null {
+  const parsed = v.safeParse(anyVersionNoteSchema, browserNotes.get(prefix + id));
+  return parsed.success ? agendaVersionProblem(parsed.output.agenda) : null;
 }
+
+function keptIds(): string[] {
+  const keys = new Set(browserNotes.keys().filter((key) => key.startsWith(prefix)));
+  return [...keys].map((key) => key.slice(prefix.length));
+}
+
+/** The last changed comes first. */
+export const keptAgendas = (): readonly KeptAgenda[] =>
+  keptIds()
+    .flatMap((id) => keptAgenda(id) ?? [])
+    .sort((a, b) => b.changedAt - a.changedAt);
+
+/** One sentence for each agenda that {@link keptAgendas} omits because of its version. */
+export const keptAgendaProblems = (): readonly string[] =>
+  keptIds().flatMap((id) => keptAgendaProblem(id) ?? []);
 
 /** Returns whether the browser has stored it. If not, it lasts as long as the page. */
 export const keepAgenda = (id: string, { agenda, isForeign }: OpenedAgenda): boolean =>

@@ -47,7 +47,7 @@ const inShort = (outputs: readonly RoomOutput[]): string[] =>
 
 test('the signature of an order covers the hall and the admitted guests', () => {
   const order = orderOf(code, founder, { hall: people(ben), admittedGuests: people(cy) });
-  const { hall: _hall, ...withoutHall } = order.door;
+  const withoutHall = orderOf(code, founder, { admittedGuests: people(cy) }).door;
   const doors = [
     order.door,
     { ...order.door, admittedGuests: '' },

@@ -37,13 +37,12 @@ let deputy: CharterKeeper;
 let guest: CharterKeeper;
 
 interface Hooks {
-  readonly get?: () => unknown;
   readonly put?: () => unknown;
   readonly adopted?: (news: Adopted) => void;
 }
 
-function keeperOf(keys: Keys, { get, put, adopted }: Hooks = {}): CharterKeeper {
-  const seat = { id: keys.id, signer: keys, get, put: put ?? (() => undefined) };
+function keeperOf(keys: Keys, { put, adopted }: Hooks = {}): CharterKeeper {
+  const seat = { id: keys.id, signer: keys, put: put ?? (() => undefined) };
   return new CharterKeeper({
     platform: browserThread,
     seat: seat as unknown as CharterKeeperOptions['seat'],
@@ -195,7 +194,7 @@ describe('a deputy', () => {
     await expectRefused(await signedBy(ben, { door }), 'removal of a facilitator');
     const bots = [{ id: ana.id, tab: ben.id, name: 'Bot 1' }];
     await expectRefused(await signedBy(ben, {}, { bots }), 'a facilitator a bot');
-    await deputy.orderDoor(() => ({ entry: 'locked', admitted: [], removed: [ana.id] }));
+    await deputy.orderDoor(() => ({ ...openDoor, entry: 'locked', removed: [ana.id] }));
     await spread();
     expect(admissionOf(newestOf(guest).order, ana.id)).toBe('admitted');
   });
@@ -258,15 +257,6 @@ describe('when two facilitators order at once', () => {
     await spread();
     expect(guest.newest?.charter).toMatchObject({ frozen: null, lies: false });
   });
-});
-
-test('a stored charter of an older version is left unread, and the founder begins again', async () => {
-  const value = { charter: { version: 6, room: code }, succession: [] };
-  const keeper = keeperOf(ana, { get: () => ({ ok: true, value }) });
-  await keeper.load();
-  expect(keeper.newest).toBeNull();
-  await keeper.order(() => ({}));
-  expect(keeper.newest?.charter).toMatchObject({ version: 8, genesis: null });
 });
 
 test('an order is not lost if the next one arrives while the disk still writes it', async () => {

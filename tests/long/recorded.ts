@@ -5,7 +5,7 @@
 import { protocols, type ProtocolName } from '#protocols/registry.ts';
 import { replay } from '#runtime/replay/replay.ts';
 import { replayWords, type ReplayWords } from '#runtime/replay/words.ts';
-import type { RunLine } from '#runtime/room/recording/lines.ts';
+import { type RunLine, runVersion } from '#runtime/room/recording/lines.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
 import { gzip, joined, lineOf } from '#runtime/room/recording/text.ts';
 import { lightLaunch } from '../setup/chromium.ts';
@@ -97,7 +97,7 @@ async function play(room: Room, protocol: ProtocolName, faults: Faults): Promise
   for (const tab of room.tabs) await tab.stopWriting();
   const run: RunLine = {
     type: 'run',
-    version: 1,
+    version: runVersion,
     room: '',
     savedAt: Date.now(),
     anonymous: false,

@@ -2,7 +2,7 @@
 import { sharesNeeded } from '#protocols/shared/kit/signatures/threshold.ts';
 import { protocols, type ProtocolName } from '#protocols/registry.ts';
 import type { Genesis } from '#runtime/room/epoch/genesis.ts';
-import type { LifeLine, RunLine } from '#runtime/room/recording/lines.ts';
+import { type LifeLine, type RunLine, runVersion } from '#runtime/room/recording/lines.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
 import { gzip, joined, lineOf } from '#runtime/room/recording/text.ts';
 import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
@@ -11,7 +11,7 @@ import { livesOf, type Life, type Size } from '../../protocols/fixtures/lives.ts
 export const code = '0123456789abcdef';
 export const run: RunLine = {
   type: 'run',
-  version: 1,
+  version: runVersion,
   room: 'K7PQ2X',
   savedAt: 0,
   anonymous: false,

@@ -46,9 +46,12 @@ const listOf = <T>(item: v.GenericSchema<unknown, T>, lengthMax: number) =>
     v.array(item),
   );
 
+/** Raise it whenever the form of a line changes. Steps contain notes, so that includes the form of a note. */
+export const runVersion = 2;
+
 const runSchema = v.strictObject({
   type: v.literal('run'),
-  version: v.literal(1),
+  version: v.literal(runVersion),
   /** Empty if the file is anonymous. */
   room: roomFieldSchema,
   /** Milliseconds since 1970 on the machine that saved the run. */
@@ -138,7 +141,7 @@ export function parseLine(text: string): SavedLine {
   const line = v.safeParse(lineSchema, value, { abortEarly: true });
   if (line.success) return line.output;
   const { type, version } = Object(value) as Readonly<Record<string, unknown>>;
-  const isNewer = type === 'run' && typeof version === 'number' && version > 1;
+  const isNewer = type === 'run' && typeof version === 'number' && version > runVersion;
   throw new Error(isNewer ? 'a newer version of Synod wrote it' : 'a line has the wrong form');
 }
 

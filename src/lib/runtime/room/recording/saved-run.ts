@@ -4,7 +4,7 @@ import { budgets } from '#runtime/budget/limits.ts';
 import type { RoomSession } from '../session.ts';
 import { Anonymizer } from './anonymous.ts';
 import { Filing, type Filed } from './filing.ts';
-import type { RunLine } from './lines.ts';
+import { type RunLine, runVersion } from './lines.ts';
 import type { ReceivedRecordings } from './recordings.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
 import { gzip, joined, lineOf } from './text.ts';
@@ -62,7 +62,7 @@ export async function savedRun(session: RoomSession, options: SaveOptions): Prom
   );
   const head: RunLine = {
     type: 'run',
-    version: 1,
+    version: runVersion,
     room: anonymizer ? '' : session.options.code,
     savedAt: session.options.clock.wallClock(),
     anonymous: options.anonymous,

@@ -17,7 +17,8 @@ import { commander, generalsOn, newestDecided, pathsOf } from './rules.ts';
 import { generalsMax, messagesIn } from './setting.ts';
 import { nextInstance, type GeneralsState, type Instance } from './state.ts';
 
-const heardSchema = v.strictObject({ path: textSchema(roundsMax), order: v.nullable(bitSchema) });
+const pathSchema = v.pipe(textSchema(roundsMax), v.regex(/^[0-9]*$/));
+const heardSchema = v.strictObject({ path: pathSchema, order: v.nullable(bitSchema) });
 
 /** The newest instance of a general, and all that it heard there. */
 export const detailSchema = v.strictObject({

@@ -1,25 +1,24 @@
 /** What a HoneyBadger replica tells the screens: what it did, and why it refused something. */
 import {
+  commandsField,
   countField,
   event,
   eventTable,
   number,
   oneOfField,
-  optional,
   replica,
   replicas,
-  textField,
   type NoteOf,
 } from '#protocols/shared/contract/events.ts';
 import { slotEvents } from '#protocols/shared/slots/events.ts';
 import { reasons } from './reasons.ts';
 
 const events = {
-  /** `textField`: the batch in short. An empty batch is not worth a line. */
+  /** An empty batch is not worth a line. */
   proposed: event(
     'plain',
-    { n: number, text: optional(textField, null) },
-    '{who} proposes “{text}” for slot {n}',
+    { n: number, batch: commandsField(null) },
+    '{who} proposes “{batch}” for slot {n}',
     { decision: ['n'], rule: 'HB-1' },
   ),
   batchRefused: event(

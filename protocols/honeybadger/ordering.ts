@@ -1,13 +1,10 @@
 /** One slot from its start to its execution: the batch, the common subset, and the decryption (HB-1, HB-4 to HB-10). */
 import type { SignedRequest } from '#protocols/shared/contract/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { summarizeBatch } from '#protocols/shared/contract/summary.ts';
 import { giveInput } from '#protocols/shared/kit/agreement/agreement.ts';
 import { sayWithShare } from '#protocols/shared/kit/signatures/aggregate.ts';
-import {
-  type Batch,
-  describeBatch,
-  requestKey,
-} from '#protocols/shared/kit/requests/signed-batch.ts';
+import { type Batch, requestKey } from '#protocols/shared/kit/requests/signed-batch.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { type CiphertextLabel, sharesNeeded } from '#protocols/shared/kit/signatures/threshold.ts';
 import { checkpointIfDue } from '#protocols/shared/slots/checkpoints.ts';
@@ -78,7 +75,7 @@ function encryptBatch(badger: Badger, slot: Slot, batch: Batch): void {
   const { state, effects } = badger;
   const own = { n: slot.n, proposer: placeOf(state) };
   slot.own = batch;
-  note(badger, { note: 'proposed', n: slot.n, text: describeBatch(batch) || null });
+  note(badger, { note: 'proposed', n: slot.n, batch: summarizeBatch(batch) });
   if (batch.length === 0 || !state.setting.encrypts) return propose(badger, own, batch);
   effects.push({ type: 'ask', job: { type: 'encrypt', body: labelOf(own), batch } });
 }

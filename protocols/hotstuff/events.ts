@@ -1,6 +1,7 @@
 /** What a HotStuff replica tells the screens: what it did, and above all why it refused. */
 import {
   countField,
+  digestField,
   epochEnded,
   event,
   eventTable,
@@ -11,7 +12,6 @@ import {
   repeated,
   replica,
   quoted,
-  textField,
   type NoteOf,
   type ReasonOf,
 } from '#protocols/shared/contract/events.ts';
@@ -81,7 +81,7 @@ const events = {
         commit: 'committed',
       }),
       view: number,
-      block: textField,
+      block: digestField,
     },
     '{who} counts the votes: a quorum {phase} the block of view {view}',
     { once: ['phase', 'view'], decision: ['view'], rule: 'H2' },

@@ -1,5 +1,7 @@
 /** What a replica without consensus tells the screens. */
+import { writerSchema } from '#protocols/shared/contract/client.ts';
 import {
+  commandsField,
   countField,
   event,
   eventTable,
@@ -7,7 +9,6 @@ import {
   type NoteOf,
   number,
   replica,
-  textField,
 } from '#protocols/shared/contract/events.ts';
 import { seconds } from '#protocols/shared/contract/words.ts';
 
@@ -17,35 +18,38 @@ const lead: Field<number> = {
   say: (ms) => (ms === 0 ? 'has the same time, and wins the tie' : `is ${seconds(ms)} later`),
 };
 
+/** A `put`, or a `delete`. */
+const write = commandsField();
+
 /** NC9. The loser's stamp has `time`, and the winner's `time` plus `lead`. */
 const twoWrites = {
-  text: textField,
+  losingWrite: write,
   loser: replica,
   time: number,
-  took: textField,
+  winningWrite: write,
   winner: replica,
   lead,
 };
-const ofLoser = ['loser', 'time', 'text'] as const;
+const ofLoser = ['loser', 'time', 'losingWrite'] as const;
 const ofWrite = ['writer', 'time', 'seq'] as const;
 
 const events = {
   stored: event(
     'commit',
-    { text: textField, writer: replica, time: number, seq: number },
-    '{who} stored “{text}”',
+    { write, writer: { ...replica, schema: writerSchema }, time: number, seq: number },
+    '{who} stored “{write}”',
     { once: ofWrite, decision: ofWrite, rule: 'NC3' },
   ),
   overwritten: event(
     'plain',
     twoWrites,
-    '{who} replaced “{text}” of {loser} by “{took}” of {winner}, whose stamp {lead}',
+    '{who} replaced “{losingWrite}” of {loser} by “{winningWrite}” of {winner}, whose stamp {lead}',
     { once: ofLoser, decision: ofLoser, rule: 'NC9' },
   ),
   lost: event(
     'warning',
     twoWrites,
-    '{who} dropped “{text}” of {loser}: it lost to “{took}” of {winner}, whose stamp {lead}',
+    '{who} dropped “{losingWrite}” of {loser}: it lost to “{winningWrite}” of {winner}, whose stamp {lead}',
     { once: ofLoser, rule: 'NC9' },
   ),
   repaired: event(

@@ -1,7 +1,7 @@
 /** How a version gets into the store, whether it comes from a client, a write or a repair. */
-import { shortCommand, shortenCommand } from '#protocols/shared/contract/command-text.ts';
 import type { StoreCommand } from '#protocols/shared/contract/commands.ts';
 import { ownerOf } from '#protocols/shared/contract/ids.ts';
+import { type CommandsSummary, summarizeBatch } from '#protocols/shared/contract/summary.ts';
 import { isInherited, versionWrite } from './durable.ts';
 import type { Version } from './messages.ts';
 import { bytesOf, compareStamps, isUnseen, mergedBytesMax } from './rules.ts';
@@ -15,7 +15,8 @@ export const lossesMax = 4;
 export const commandOf = ({ key, value }: Version): StoreCommand =>
   value === null ? { op: 'delete', key } : { op: 'put', key, value };
 
-const textOf = (version: Version): string => shortCommand(shortenCommand(commandOf(version)));
+const summarizeWrite = (version: Version): CommandsSummary =>
+  summarizeBatch([{ command: commandOf(version) }]);
 
 /**
  * NC3: takes `version` if it is higher than the one that the replica holds. Effects after this wait for the disk.
@@ -42,7 +43,7 @@ export function merge(step: StoreStep, version: Version): boolean {
   effects.push(
     { type: 'persist', writes: [versionWrite(version)] },
     { type: 'take', command: commandOf(version), writer },
-    { type: 'note', note: { note: 'stored', text: textOf(version), writer, time, seq } },
+    { type: 'note', note: { note: 'stored', write: summarizeWrite(version), writer, time, seq } },
   );
   if (held) report(step, { loser: held, winner: version });
   return true;
@@ -59,10 +60,10 @@ function report({ state, effects }: StoreStep, { loser, winner }: Loss): void {
     type: 'note',
     note: {
       note: isLost ? 'lost' : 'overwritten',
-      text: textOf(loser),
+      losingWrite: summarizeWrite(loser),
       loser: ownerOf(loser.client),
       time: loser.time,
-      took: textOf(winner),
+      winningWrite: summarizeWrite(winner),
       winner: ownerOf(winner.client),
       lead: Math.max(0, winner.time - loser.time),
     },

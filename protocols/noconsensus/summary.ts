@@ -1,10 +1,6 @@
 /** What screens get of a replica and of its messages. */
 import * as v from 'valibot';
-import {
-  commandSchema,
-  integerSchema,
-  replicaIdSchema,
-} from '#protocols/shared/contract/client.ts';
+import { commandSchema, integerSchema, writerSchema } from '#protocols/shared/contract/client.ts';
 import { shortCommand, shortenCommand } from '#protocols/shared/contract/command-text.ts';
 import type { Counts } from '#protocols/shared/contract/counts.ts';
 import { ownerOf } from '#protocols/shared/contract/ids.ts';
@@ -24,7 +20,7 @@ const shownSchema = v.strictObject({
     v.check((command) => shortCommand(command).length <= 2 * entryCharactersMax),
   ),
   /** `null` for a value that the epoch began with. */
-  writer: v.nullable(replicaIdSchema),
+  writer: v.nullable(writerSchema),
   time: integerSchema,
   seq: integerSchema,
 });

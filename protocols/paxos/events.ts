@@ -1,6 +1,6 @@
 /** What a Paxos replica reports to the screens. */
 import {
-  commandText,
+  commandsField,
   countField,
   event,
   eventTable,
@@ -15,6 +15,7 @@ import { logEvents } from '#protocols/shared/log/events.ts';
 import { reasons } from './reasons.ts';
 
 const ballot = { slot: number, ballot: number };
+const commands = commandsField('a no-op');
 /** Without a leader, every decision has a ballot with these events. */
 const routine = { decision: ['slot'] } as const;
 
@@ -26,19 +27,19 @@ const kinds = {
   truncated: { ...shared.truncated, sentence: null },
   prepared: event(
     'election',
-    { ...ballot, wanted: commandText },
+    { ...ballot, wanted: commands },
     '{who} wants {wanted} in slot {slot}, and asks for promises for ballot {ballot}',
     { ...routine, rule: 'SP1' },
   ),
   proposed: event(
     'plain',
-    { ...ballot, value: commandText },
+    { ...ballot, value: commands },
     '{who} has a majority of promises, and proposes {value} in ballot {ballot}',
     { ...routine, rule: 'SP4' },
   ),
   inherited: event(
     'warning',
-    { ...ballot, wanted: commandText, value: commandText, acceptedIn: number },
+    { ...ballot, wanted: commands, value: commands, acceptedIn: number },
     '{who} wanted {wanted}, but must propose {value}: an acceptor accepted it in ballot {acceptedIn}',
     { ...routine, rule: 'SP4' },
   ),
@@ -53,7 +54,7 @@ const kinds = {
   ),
   chosen: event(
     'commit',
-    { ...ballot, value: commandText },
+    { ...ballot, value: commands },
     '{who} learns that a majority accepted ballot {ballot}: {value} is chosen for slot {slot}',
     { ...routine, rule: 'SP6' },
   ),
@@ -74,7 +75,7 @@ const kinds = {
   ),
   slotLost: event(
     'plain',
-    { slot: number, wanted: commandText, value: commandText },
+    { slot: number, wanted: commands, value: commands },
     '{who} learns that slot {slot} has {value}, and tries {wanted} in a later slot',
     { ...routine, rule: 'SP9' },
   ),

@@ -15,7 +15,7 @@ import {
   type Paxos,
   type PaxosState,
 } from './state.ts';
-import { textOf } from './summary.ts';
+import { summarizeValue } from './summary.ts';
 import { askForHelp, removeWanted, withdraw } from './clients.ts';
 import { writerOf } from '#protocols/shared/contract/summary.ts';
 
@@ -52,7 +52,12 @@ function endCompetition(paxos: Paxos, { slot, value }: Vote): void {
   removeWanted(paxos, value);
   const wanted = state.wanted.get(state.self);
   if (wanted && hasCompeted) {
-    note(paxos, { note: 'slotLost', slot, wanted: textOf(wanted), value: textOf(value) });
+    note(paxos, {
+      note: 'slotLost',
+      slot,
+      wanted: summarizeValue(wanted),
+      value: summarizeValue(value),
+    });
     askForHelp(paxos, slot, wanted);
   }
   forgetVotes(state, slot);

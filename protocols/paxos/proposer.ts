@@ -24,7 +24,7 @@ import {
   type Paxos,
   type Proposer,
 } from './state.ts';
-import { textOf } from './summary.ts';
+import { summarizeValue } from './summary.ts';
 
 // ── The two phases (§2.2) ───────────────────────────────────────────────────────────────────────────────────────────
 
@@ -51,7 +51,7 @@ export function prepare(paxos: Paxos): void {
   const wanted = firstWanted(state) ?? noop;
   state.idleSince = state.polls;
   recordDeed(paxos, 'want', voteFor(slot, ballot, wanted));
-  note(paxos, { note: 'prepared', slot, ballot, wanted: textOf(wanted) });
+  note(paxos, { note: 'prepared', slot, ballot, wanted: summarizeValue(wanted) });
   awaitAnswers(paxos);
 }
 
@@ -94,12 +94,12 @@ export function proposeIfPromised(paxos: Paxos, proposer: Proposer): void {
       note: 'inherited',
       slot,
       ballot,
-      wanted: textOf(wanted),
-      value: textOf(value),
+      wanted: summarizeValue(wanted),
+      value: summarizeValue(value),
       acceptedIn: highest.ballot,
     });
   } else {
-    note(paxos, { note: 'proposed', slot, ballot, value: textOf(value) });
+    note(paxos, { note: 'proposed', slot, ballot, value: summarizeValue(value) });
   }
   const vote = voteFor(slot, ballot, value);
   proposer.phase = 'proposing';
@@ -125,7 +125,7 @@ export function onAccepted(
   proposal.acceptors.push(from);
   if (proposal.acceptors.length < rules.classicQuorum(state.voters.length)) return;
   const { vote } = proposal;
-  note(paxos, { note: 'chosen', slot, ballot: answer.ballot, value: textOf(vote.value) });
+  note(paxos, { note: 'chosen', slot, ballot: answer.ballot, value: summarizeValue(vote.value) });
   send(paxos, othersOf(state), { type: 'Decided', votes: [vote], decidedUpTo: slot });
   learn(paxos, [vote]);
 }

@@ -2,12 +2,12 @@
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { shortCommand } from '#protocols/shared/contract/command-text.ts';
 import type { Counts, CountSorter } from '#protocols/shared/contract/counts.ts';
 import {
   logTailMax,
   textSchema,
   writerOf,
+  type CommandsSummary,
   type EntrySummary,
   type Frozen,
   type MessageSummary,
@@ -15,18 +15,12 @@ import {
   batchSummarySchema,
   summarizeBatch,
 } from '#protocols/shared/contract/summary.ts';
-import { shorten } from '#protocols/shared/contract/words.ts';
 import type { PaxosMessage, Value } from './messages.ts';
 import * as rules from './rules.ts';
 import { deedsMax, ownerOf, type Deed, type PaxosState } from './state.ts';
 
-/** For notes, whose form saved runs fix: `put x=1 and 3 more`. */
-export function textOf({ requests }: Value): string {
-  const [first] = requests;
-  if (!first) return 'a no-op';
-  const more = requests.length > 1 ? ` and ${requests.length - 1} more` : '';
-  return shorten(shortCommand(first.command)) + more;
-}
+/** For notes. */
+export const summarizeValue = ({ requests }: Value): CommandsSummary => summarizeBatch(requests);
 
 export const detailSchema = v.strictObject({
   /** 0 without a leader; with one, the number of fast steps and one more. */
@@ -41,7 +35,7 @@ export const detailSchema = v.strictObject({
         slot: integerSchema,
         ballot: integerSchema,
         step: integerSchema,
-        key: textSchema(80),
+        key: v.pipe(textSchema(80), v.regex(/^[0-9a-f ]*$/)),
         batch: batchSummarySchema,
       }),
     ),

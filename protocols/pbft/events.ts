@@ -1,5 +1,6 @@
 /** What a PBFT replica tells the screens: what it did, and why it refused something. */
 import {
+  commandsField,
   countField,
   event,
   eventTable,
@@ -7,7 +8,6 @@ import {
   number,
   oneOfField,
   replica,
-  textField,
   type NoteOf,
   type ReasonOf,
 } from '#protocols/shared/contract/events.ts';
@@ -20,20 +20,20 @@ const notPrimary = 'it is not the primary of that view';
 const laterView = countField('view 1', 'view #', '');
 
 const events = {
-  /** By the primary, also for what a new view takes over from the view before. `textField`: the batch, in short. */
+  /** By the primary, also for what a new view takes over from the view before. */
   proposed: event(
     'plain',
     {
       view: laterView,
       n: number,
-      batch: oneOfField({
-        commands: 'proposes “{text}” for slot {n}',
+      content: oneOfField({
+        commands: 'proposes “{batch}” for slot {n}',
         none: 'leaves slot {n} empty',
         missing: 'proposes slot {n} again, as it may be committed, but still lacks its commands',
       }),
-      text: textField,
+      batch: commandsField(),
     },
-    '[In {view}, ]{who} {batch}',
+    '[In {view}, ]{who} {content}',
     { decision: ['view', 'n'], rule: 'P4' },
   ),
   /** `agreeing`: how many replicas agree, the primary included. */

@@ -1,6 +1,7 @@
 /** The normal case (§4.2): pre-prepare, prepare, commit. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Relevance } from '#protocols/shared/contract/protocol.ts';
+import { summarizeBatch } from '#protocols/shared/contract/summary.ts';
 import { toBeSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { executeReady, executeTentatively, onDecided } from './execution.ts';
 import { waitForBatch } from './clients.ts';
@@ -9,11 +10,7 @@ import { batchWrite, noBatchWrite } from '#protocols/shared/slots/durable.ts';
 import type { PrePrepareRefusal } from './events.ts';
 import type { Commit, PbftMessage, Prepare, PrePrepare } from './messages.ts';
 import { type Checkpoint, digestOf } from '#protocols/shared/slots/messages.ts';
-import {
-  type Batch,
-  describeBatch,
-  firstBatch,
-} from '#protocols/shared/kit/requests/signed-batch.ts';
+import { type Batch, firstBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { isNear, isOverheard } from './rules.ts';
 import {
   batchOf,
@@ -62,8 +59,8 @@ export function proposeWaiting(pbft: Pbft): void {
  */
 export function noteProposed(pbft: Pbft, prePrepare: PrePrepare, batch: Batch | null): void {
   const { view, n } = prePrepare;
-  const text = describeBatch(batch ?? []);
-  const note = { note: 'proposed', view, n, batch: contentOf(batch), text } as const;
+  const content = contentOf(batch);
+  const note = { note: 'proposed', view, n, content, batch: summarizeBatch(batch ?? []) } as const;
   pbft.effects.push({ type: 'note', note });
 }
 

@@ -1,5 +1,6 @@
 /** What a Tendermint replica tells the screens: what it did, and why it refused something. */
 import {
+  commandsField,
   countField,
   event,
   eventTable,
@@ -9,7 +10,6 @@ import {
   optional,
   type ReasonOf,
   replica,
-  textField,
 } from '#protocols/shared/contract/events.ts';
 import { slotEvents } from '#protocols/shared/slots/events.ts';
 import { reasons } from './reasons.ts';
@@ -17,14 +17,14 @@ import { reasons } from './reasons.ts';
 const place = { height: number, round: number };
 /** Round 0, in which most heights are decided, is not mentioned. */
 const laterRound = { height: number, round: countField('round 1', 'round #', '') };
+const batch = commandsField('no command');
 const kinds = { PREVOTE: 'prevote', PRECOMMIT: 'precommit' };
 
 const events = {
-  /** `textField`: the batch, in short. */
   proposed: event(
     'plain',
-    { ...laterRound, validRound: optional(number), text: textField },
-    '[In {round}, ]{who} proposes “{text}” for height {height}[, with a proof from round {validRound}]',
+    { ...laterRound, validRound: optional(number), batch },
+    '[In {round}, ]{who} proposes “{batch}” for height {height}[, with a proof from round {validRound}]',
     { decision: ['height', 'round'], rule: 'TM1' },
   ),
   proposalRefused: event(
@@ -67,14 +67,14 @@ const events = {
   ),
   lockOpened: event(
     'election',
-    { ...place, lockedRound: number, validRound: number, text: textField },
-    '{who} prevotes “{text}” although it is locked on another value: the proof from round {validRound} opens its lock of round {lockedRound}',
+    { ...place, lockedRound: number, validRound: number, batch },
+    '{who} prevotes “{batch}” although it is locked on another value: the proof from round {validRound} opens its lock of round {lockedRound}',
     { rule: 'TM4' },
   ),
   locked: event(
     'plain',
-    { ...laterRound, text: textField },
-    '{who} locks on “{text}” for height {height}[ in {round}], and precommits it: a quorum prevoted it',
+    { ...laterRound, batch },
+    '{who} locks on “{batch}” for height {height}[ in {round}], and precommits it: a quorum prevoted it',
     { decision: ['height', 'round'], rule: 'TM7' },
   ),
   precommittedNil: event(

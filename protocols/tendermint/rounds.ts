@@ -1,10 +1,7 @@
 /** The rounds of one height: propose, prevote, precommit, decide. Lines are those of the paper's Algorithm 1. */
 import type { SignedRequest } from '#protocols/shared/contract/client.ts';
-import {
-  type Batch,
-  describeBatch,
-  firstBatch,
-} from '#protocols/shared/kit/requests/signed-batch.ts';
+import { summarizeBatch } from '#protocols/shared/contract/summary.ts';
+import { firstBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { toBeSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { checkpointIfDue } from '#protocols/shared/slots/checkpoints.ts';
 import { executeSlot } from '#protocols/shared/slots/execution.ts';
@@ -101,11 +98,9 @@ function propose(tm: Tendermint): void {
   const proof = valid?.prevotes ?? [];
   batches.set(digest, batch);
   storeBatch(tm, n, digest, batch);
-  note(tm, { note: 'proposed', height: n, round, validRound, text: textOf(batch) });
+  note(tm, { note: 'proposed', height: n, round, validRound, batch: summarizeBatch(batch) });
   sign(tm, { kind: 'PROPOSAL', height: n, round, digest, validRound, proof });
 }
-
-const textOf = (batch: Batch = []): string => describeBatch(batch) || 'no command';
 
 /**
  * Prevotes for the proposal if it is valid and the lock allows it, and otherwise for nil (lines 22 to 33; TM3 to TM6).
@@ -120,8 +115,8 @@ function answerProposal(tm: Tendermint, proposal: Proposal): void {
     return prevoteNil(tm, validRound === null ? 'locked' : 'older-proof');
   }
   if (locked && locked.digest !== digest && validRound !== null) {
-    const text = textOf(batches.get(digest));
-    note(tm, { note: 'lockOpened', height, round, lockedRound: locked.round, validRound, text });
+    const batch = summarizeBatch(batches.get(digest) ?? []);
+    note(tm, { note: 'lockOpened', height, round, lockedRound: locked.round, validRound, batch });
   }
   sign(tm, rules.prevoteFor(proposal));
 }
@@ -154,7 +149,8 @@ function answerPrevotes(tm: Tendermint, held: Round): void {
     const { round, digest } = proof;
     height.locked = rules.lockOn(proof, height.locked);
     setValid(tm, proof);
-    note(tm, { note: 'locked', height: height.n, round, text: textOf(height.batches.get(digest)) });
+    const batch = summarizeBatch(height.batches.get(digest) ?? []);
+    note(tm, { note: 'locked', height: height.n, round, batch });
     return sign(tm, { kind: 'PRECOMMIT', height: height.n, round, digest });
   }
   const nils = [...prevotes.values()].filter(({ body }) => body.digest === null);

@@ -29,14 +29,18 @@ import type { Height, Lock, TendermintState } from './state.ts';
 /** The newest rounds of a height that a summary has. */
 const roundsShownMax = 6;
 
-/** A summary names the values of a height by letters. It has no letter for any more, which only liars cause. */
-const letters = 'abcdefghijklmnop';
+/**
+ * A summary names the values of a height by letters. They are hex digits, so that a liar cannot spell with them. There
+ * is no letter for any more values, which only liars cause.
+ */
+const letters = 'abcdef0123456789';
 export const marks = { nil: '-', none: '.', unnamed: '?' } as const;
 
-const letter = textSchema(1);
+const lettersOrMarks = v.regex<string>(/^[0-9a-f.?-]*$/);
+const letter = v.pipe(textSchema(1), lettersOrMarks);
 const lockSchema = v.nullable(v.strictObject({ round: integerSchema, value: letter }));
 /** For each voter in order, the letter of its vote or one of the {@link marks}. */
-const votesSchema = textSchema(limits.votersMax);
+const votesSchema = v.pipe(textSchema(limits.votersMax), lettersOrMarks);
 
 const roundSchema = v.strictObject({
   round: integerSchema,

@@ -2,22 +2,25 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import {
+  commandsField,
   event,
   eventTable,
   type EventTable,
   number,
   oneOfField,
   optional,
+  quoted,
   replica,
   replicas,
-  textField,
 } from '#protocols/shared/contract/events.ts';
+import type { Command } from '#protocols/shared/contract/commands.ts';
+import { summarizeBatch } from '#protocols/shared/contract/summary.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { hotStuffEvents } from '#protocols/hotstuff/events.ts';
 import { pbftEvents } from '#protocols/pbft/events.ts';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
 import { lessonNamed } from '#features/workshop/lessons/content/index.ts';
-import { r, roster } from './fixtures/ids.ts';
+import { r, roster, shownPut } from './fixtures/ids.ts';
 import { nonEmpty } from '../setup/present.ts';
 
 const names = ['Ana', 'Ben', 'Cleo', 'Dan'];
@@ -30,7 +33,7 @@ describe('an event', () => {
     {
       to: optional(replica),
       without: replicas(''),
-      key: textField,
+      key: quoted,
       reason: oneOfField({ late: '{key} was late[ by {waited}]', calm: null }),
     },
     '{who} moves[ to {to}][ without {without}]: {reason}',
@@ -117,6 +120,37 @@ describe('in plain words', () => {
   });
 });
 
+describe('an event with commands', () => {
+  const fields = { batch: commandsField('nothing') };
+  const table = eventTable({ wants: event('plain', fields, '{batch}', { once: ['batch'] }) });
+  const noteOf = (...commands: Command[]) =>
+    ({ note: 'wants', batch: summarizeBatch(commands.map((command) => ({ command }))) }) as const;
+  const put: Command = { op: 'put', key: 'k', value: 'v' };
+
+  test.each<[string, Command[]]>([
+    ['nothing', []],
+    ['put k = v and 2 more', [put, put, put]],
+    ['cas k: absent → v', [{ op: 'cas', key: 'k', expected: null, value: 'v' }]],
+    ['stop → next', [{ op: 'stop', successor: 'next' }]],
+    ['put k = " and', [{ ...put, value: '”\nand' }]],
+  ])('reads as %s', (text, commands) => {
+    expect(table.tell(noteOf(...commands), scene)?.text).toBe(text);
+  });
+
+  test('has one topic for each command', () => {
+    const notes = [put, { ...put }, { ...put, value: 'w' }].map((command) => noteOf(command));
+    expect(new Set(notes.map((note) => table.tell(note, scene)?.topic)).size).toBe(2);
+  });
+
+  test('has only the start of a long command, and no words of its own', () => {
+    const long = { ...put, value: 'v'.repeat(1_000) };
+    expect(v.is(table.schema, noteOf(long))).toBe(true);
+    for (const batch of [{ command: long }, { label: 'Committed' }]) {
+      expect(v.is(table.schema, { note: 'wants', batch })).toBe(false);
+    }
+  });
+});
+
 test('[C20] a view started by a certificate is routine, one started by timeouts is not', () => {
   const entered = { note: 'viewEntered', view: 6, leader: null } as const;
   expect(hotStuffEvents.isRoutine({ ...entered, by: 'certificate' })).toBe(true);
@@ -128,7 +162,9 @@ type Schema = v.GenericSchema & {
   readonly options?: readonly unknown[];
   readonly literal?: unknown;
 };
-const values = [0, 1, 5, true, false, null, [], [r(0), r(2)], r(3), 'abc', { index: 3, term: 1 }];
+const scalars = [0, 1, 5, true, false, null, r(3), 'abc', '0'.repeat(64), 'f'.repeat(64)];
+const batches = [{}, { ...shownPut('k', 'v'), more: 2 }];
+const values = [...scalars, ...batches, [], [r(0), r(2)], { index: 3, term: 1 }];
 
 /** Every event of `table`, with every combination of possible field values. */
 function eventsOf(table: EventTable<unknown>): Record<string, unknown>[] {
@@ -140,7 +176,9 @@ function eventsOf(table: EventTable<unknown>): Record<string, unknown>[] {
       (notes, [name, schema]) => {
         const possible =
           schema.options ?? [...values, schema.literal].filter((x) => v.is(schema, x));
-        return notes.flatMap((note) => possible.map((value) => ({ ...note, [name]: value })));
+        return notes.flatMap((note) =>
+          nonEmpty(possible).map((value) => ({ ...note, [name]: value })),
+        );
       },
       [{}],
     ),

@@ -12,6 +12,7 @@ import {
   storeErrors,
   valueField,
 } from './commands.ts';
+import { foreignText, writerId } from './foreign-text.ts';
 import { limits } from './limits.ts';
 import type { Ticks } from './replica.ts';
 
@@ -160,6 +161,8 @@ export const integerSchema = v.pipe(
   v.check((n) => !Object.is(n, -0), 'negative zero'),
 );
 export const replicaIdSchema = v.custom<ReplicaId>((x) => typeof x === 'string' && isMemberId(x));
+/** The member who wrote the commands in the same object. A room's screen hides them if that member is removed. */
+export const writerSchema = writerId(replicaIdSchema);
 export const clientIdSchema = v.custom<ClientId>((x) => typeof x === 'string' && isClientId(x));
 
 export const commandSchema = v.variant(
@@ -167,13 +170,17 @@ export const commandSchema = v.variant(
   commandOps.map((op) =>
     v.strictObject({
       op: v.literal(op),
-      ...Object.fromEntries(fieldsOf(op).map(({ name, schema }) => [name, schema])),
+      ...Object.fromEntries(
+        fieldsOf(op).map(({ name, holds, schema }) => [name, foreignText(holds, schema)]),
+      ),
     }),
   ),
 ) as v.GenericSchema as v.GenericSchema<unknown, Command>;
 
+const foundSchema = foreignText('result', v.nullable(valueField.schema));
+
 export const resultSchema: v.GenericSchema<unknown, Result> = v.variant('ok', [
-  v.strictObject({ ok: v.literal(true), value: v.nullable(valueField.schema) }),
+  v.strictObject({ ok: v.literal(true), value: foundSchema }),
   v.strictObject({
     ok: v.literal(false),
     error: v.picklist([
@@ -183,7 +190,7 @@ export const resultSchema: v.GenericSchema<unknown, Result> = v.variant('ok', [
       'too-many-in-flight',
       'forgotten',
     ]),
-    value: v.nullable(valueField.schema),
+    value: foundSchema,
   }),
 ]);
 

@@ -113,7 +113,7 @@ export interface Execution {
 interface Definition<C> {
   /** All fields but `op`, in the order of their bytes. */
   readonly fields: { readonly [Name in Exclude<keyof C, 'op'>]-?: CommandField<C[Name]> };
-  /** In a cell of a log. Notes contain this text, and saved runs contain notes: never change it. */
+  /** In sentences about notes and messages. Its length decides how much of a command a summary has. */
   readonly short: string;
   /** In the lists of commands and of events. */
   readonly long: string;
@@ -221,9 +221,6 @@ const definitions: Definitions = {
 /** The names of all commands, in the order of the table. */
 export const commandOps = Object.keys(definitions) as readonly Command['op'][];
 export const storeOps = commandOps.filter((op) => op !== 'stop');
-
-export const isCommandOp = (op: unknown): op is Command['op'] =>
-  typeof op === 'string' && Object.hasOwn(definitions, op);
 
 export function wordingOf(op: Command['op']): Pick<Definition<Command>, 'short' | 'long'> {
   return definitions[op];

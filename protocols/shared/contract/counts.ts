@@ -54,3 +54,8 @@ export interface Counts<M> {
   decided(summary: ReplicaSummary): number;
   sorter(): CountSorter<M>;
 }
+
+/** The ids of all kinds that a protocol counts; none if it has no `counts`. */
+export const countedIds = (
+  counts: Pick<Counts<unknown>, 'kinds' | 'apart'> | undefined,
+): string[] => (counts ? [...counts.kinds, ...counts.apart].map(({ id }) => id) : []);

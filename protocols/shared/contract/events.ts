@@ -3,14 +3,20 @@
  * schema and type follow from that. Sentences are data: `{term}` stands for that field, `{who}` for the replica, and
  * `{waited}` for how long a timer had run if the event followed a timeout. A part in square brackets is left out if one
  * of its fields is empty.
+ *
+ * A note carries data and never a formatted command: a room's screen moderates the fields, and only then fills them in.
  */
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from './client.ts';
-import { commandOps } from './commands.ts';
+import { describeCommand, shortCommand } from './command-text.ts';
+import { withTexts } from './commands.ts';
+import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
+import { foreignText } from './foreign-text.ts';
 import type { ReplicaId } from './ids.ts';
 import { limits } from './limits.ts';
 import type { OperatorRequest } from './replica.ts';
-import { list } from './words.ts';
+import { type CommandsSummary, commandsSummarySchema, moreText } from './summary.ts';
+import { inSentence, list } from './words.ts';
 
 /** The category of a line, which sets how screens mark it. */
 export type Tone = 'plain' | 'election' | 'commit' | 'fault' | 'room' | 'warning';
@@ -100,31 +106,42 @@ export function replicas(none = 'nobody'): Field<readonly ReplicaId[]> {
   };
 }
 
-/** Commands in short, or a digest. Another tab may have written it, so a sentence puts it into quotation marks. */
-export const textField: Field<string> = {
-  schema: v.pipe(v.string(), v.maxLength(256)),
-  say: (value) => value,
-};
+export const digestField: Field<string> = { schema: digestSchema, say: (digest) => digest };
 
 /** A replica's own words. They lose their quotation marks on arrival, so they cannot end those of their sentence. */
 export const quoted: Field<string> = {
-  ...textField,
-  schema: v.pipe(
-    v.string(),
-    v.maxLength(256),
-    v.transform((words) => words.replace(/[“”]/g, '"').replace(/[\p{Cc}\p{Bidi_Control}]/gu, ' ')),
+  schema: foreignText(
+    'words',
+    v.pipe(
+      v.string(),
+      v.maxLength(256),
+      v.transform((words) =>
+        words.replace(/[“”]/g, '"').replace(/[\p{Cc}\p{Bidi_Control}]/gu, ' '),
+      ),
+    ),
   ),
+  say: (words) => words,
 };
 
-/** A command in short, such as `put x=1 and 3 more`. It needs no quotation marks: it says no more than a write could. */
-export const commandText: Field<string> = {
-  ...textField,
-  schema: v.pipe(
-    v.string(),
-    v.maxLength(80),
-    v.regex(new RegExp(`^(a no-op$|(${commandOps.join('|')}) )`)),
-  ),
-};
+/**
+ * What `summarizeBatch` returns, shown as `put x = 1 and 3 more`. It needs no quotation marks: it says no more than a
+ * write could.
+ *
+ * @param none shown if there is no command
+ */
+export function commandsField(none: Words = ''): Field<CommandsSummary> {
+  return {
+    schema: commandsSummarySchema,
+    say(batch) {
+      if (!batch.command) return none;
+      const command = withTexts(batch.command, inSentence);
+      // A sentence has the short text, but with spaces around `=`, as people type it.
+      const isAssignment = command.op === 'put' || command.op === 'append';
+      const text = isAssignment ? describeCommand(command) : shortCommand(command);
+      return text + moreText(batch);
+    },
+  };
+}
 
 /** One of the keys of `words`; each value is the text for its key. */
 export function oneOfField<const W extends Readonly<Record<string, Words>>>(
@@ -176,7 +193,7 @@ export function event<F extends Fields>(
 /** Shared by all protocols. `digest` is the digest of the state that the next epoch may start with. */
 export const epochEnded = event(
   'room',
-  { index: number, digest: textField },
+  { index: number, digest: digestField },
   '{who} executed the end of the epoch at {index}',
 );
 
@@ -270,6 +287,11 @@ export function eventTable<K extends Kinds>(
     const { fill, isShown } = wordsOf(note, scene);
     if (sentence === null || !isShown) return null;
     const valueOf = (name: string): unknown => note[name as keyof typeof note];
+    const keyOf = (names: readonly string[]): string =>
+      names
+        .map(valueOf)
+        .map((value) => (value && typeof value === 'object' ? JSON.stringify(value) : value))
+        .join(' ');
     const values: unknown[] = Object.values(note);
     const chosen = (by: ByValue = {}): Words => {
       if (typeof by === 'string') return fill(by);
@@ -282,8 +304,8 @@ export function eventTable<K extends Kinds>(
     return {
       text: fill(sentence),
       tone,
-      topic: once ? [note.note, ...once.map(valueOf)].join(' ') : null,
-      decision: decision?.map(valueOf).join(' ') ?? null,
+      topic: once ? keyOf(['note', ...once]) : null,
+      decision: decision ? keyOf(decision) : null,
       rule: chosen(kind.rule),
       why: reasons[`${note.note} ${String(valueOf('reason'))}`] ?? reasons[note.note] ?? null,
       isOfCluster: !sentence.includes('{who}'),

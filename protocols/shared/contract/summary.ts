@@ -3,9 +3,16 @@
  * come over the network, so each is declared as a schema, and its type follows.
  */
 import * as v from 'valibot';
-import { type ClientRequest, integerSchema, replicaIdSchema, commandSchema } from './client.ts';
+import {
+  type ClientRequest,
+  integerSchema,
+  replicaIdSchema,
+  commandSchema,
+  writerSchema,
+} from './client.ts';
 import { shortCommand, shortenCommand } from './command-text.ts';
 import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
+import { foreignText } from './foreign-text.ts';
 import { ownerOf } from './ids.ts';
 import { instancesSummarySchema } from './instances.ts';
 import { limits } from './limits.ts';
@@ -31,7 +38,10 @@ export const idsSchema = v.pipe(v.array(replicaIdSchema), v.maxLength(2 * limits
 
 /** A value for some replicas, at most both halves of a joint configuration. */
 export const byReplicaSchema = <T>(value: v.GenericSchema<unknown, T>) =>
-  v.pipe(v.record(textSchema(32), value), v.maxEntries(2 * limits.votersMax));
+  v.pipe(
+    v.record(replicaIdSchema as v.GenericSchema<string>, value),
+    v.maxEntries(2 * limits.votersMax),
+  );
 
 /** The members of a cluster. `votersOld` is empty except during a joint change. */
 export const configurationSchema = v.strictObject({
@@ -40,8 +50,8 @@ export const configurationSchema = v.strictObject({
   learners: idsSchema,
 });
 
-/** What a screen gets of the commands in an entry or a proposal. Without any field it is an empty batch. */
-export const batchSummarySchema = v.strictObject({
+/** What a screen gets of some commands. Without any field there are none. */
+export const commandsSummarySchema = v.strictObject({
   /** The first command. Keys and values that do not fit into a table cell are cut off and end with `…`. */
   command: v.exactOptional(
     v.pipe(
@@ -51,17 +61,28 @@ export const batchSummarySchema = v.strictObject({
   ),
   /** The number of further commands, if there are any. */
   more: v.exactOptional(integerSchema),
+});
+export type CommandsSummary = Frozen<v.InferOutput<typeof commandsSummarySchema>>;
+
+/** What a screen gets of an entry or a proposal. Without any field it is an empty batch. */
+export const batchSummarySchema = v.strictObject({
+  ...commandsSummarySchema.entries,
   /** Shown for what is no command, such as a configuration or the digest of a missing batch. */
-  label: v.exactOptional(textSchema(batchCharactersMax)),
+  label: v.exactOptional(foreignText('words', textSchema(batchCharactersMax))),
 });
 export type BatchSummary = Frozen<v.InferOutput<typeof batchSummarySchema>>;
 
-export function summarizeBatch(requests: readonly Pick<ClientRequest, 'command'>[]): BatchSummary {
+export function summarizeBatch(
+  requests: readonly Pick<ClientRequest, 'command'>[],
+): CommandsSummary {
   const [first] = requests;
   if (!first) return {};
   const command = shortenCommand(first.command);
   return requests.length > 1 ? { command, more: requests.length - 1 } : { command };
 }
+
+/** ` and 3 more`; empty if there is one command at most. */
+export const moreText = ({ more }: CommandsSummary): string => (more ? ` and ${more} more` : '');
 
 export const entrySchema = v.strictObject({
   index: integerSchema,
@@ -69,7 +90,7 @@ export const entrySchema = v.strictObject({
   kind: v.picklist(['command', 'noop', 'config']),
   batch: batchSummarySchema,
   /** The member whose client sent the command in `batch`; absent if there is none. */
-  writer: v.exactOptional(replicaIdSchema),
+  writer: v.exactOptional(writerSchema),
 });
 /** One entry of a log. */
 export type EntrySummary = Frozen<v.InferOutput<typeof entrySchema>>;
@@ -102,7 +123,7 @@ const common = {
   /** The configuration known to this replica. */
   configuration: configurationSchema,
   /** Set when the replica detected a violation of its fault model and stopped voting. */
-  assumptionBroken: v.nullable(textSchema(400)),
+  assumptionBroken: v.nullable(foreignText('words', textSchema(400))),
   /** Set while a replica without a disk fetches what it forgot in a crash. Until then it counts as down. */
   isRecovering: v.exactOptional(v.literal(true)),
   /**
@@ -131,7 +152,7 @@ export function summarySchema(
 
 export const messageSummarySchema = v.strictObject({
   /** The name in the paper, for example `AppendEntries`. */
-  name: textSchema(40),
+  name: foreignText('words', textSchema(40)),
   /** `null`: the message belongs to no term or view. */
   term: v.nullable(integerSchema),
   /** Requests are drawn filled, replies hollow with a plus or a minus. */

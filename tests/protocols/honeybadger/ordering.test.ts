@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { fitsOneBatch, pauseAfter } from '#protocols/honeybadger/rules.ts';
 import { settingOf } from '#protocols/honeybadger/setting.ts';
-import { c, put, r, roster } from '../fixtures/ids.ts';
+import { c, put, r, roster, shownPut } from '../fixtures/ids.ts';
 import { batch, signedRequest } from '../pbft/statements.ts';
 import {
   at,
@@ -34,7 +34,7 @@ describe('[HB-1] the own batch', () => {
     expect(jobsIn(effects)).toEqual([
       { type: 'encrypt', body: labelOf(at(1, 0)), batch: batch(1) },
     ]);
-    expect(notesIn(effects)).toEqual([{ note: 'proposed', n: 1, text: 'put x=1' }]);
+    expect(notesIn(effects)).toEqual([{ note: 'proposed', n: 1, batch: shownPut('x', '1') }]);
     expect([sent(effects), jobsIn(bench.request(2))]).toEqual([[], []]);
     expect(sent(bench.answer(encrypted(1, 'aa')))).toEqual(['VAL 123', 'ECHO 0123']);
     expect(sent(bench.answer(encrypted(1, 'bb')))).toEqual([]);
@@ -87,7 +87,7 @@ describe('[HB-10] a replica without requests', () => {
   ])('proposes an empty batch for %s', (_, message) => {
     const effects = new Bench().hear(1, message);
     expect(proposed(effects)).toEqual([[]]);
-    expect(notesIn(effects)).toEqual([{ note: 'proposed', n: 1, text: null }]);
+    expect(notesIn(effects)).toEqual([{ note: 'proposed', n: 1, batch: {} }]);
   });
 
   test.each([

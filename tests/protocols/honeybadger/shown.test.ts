@@ -233,7 +233,7 @@ describe('the summary', () => {
 test('events that repeat are told once for each slot, and routine ones belong to their slot', () => {
   const scene = { who: r(0), nameOf: () => 'Ana', waited: '' };
   const told = [
-    { note: 'proposed', n: 3, text: 'put' } as const,
+    { note: 'proposed', n: 3, batch: shownPut('x', '1') } as const,
     { note: 'batchRefused', from: r(1), n: 3, reason: 'second-batch' } as const,
     { note: 'batchFetched', n: 3, of: r(1) } as const,
     { note: 'subsetAgreed', n: 3, batches: 4, without: [] } as const,
@@ -248,7 +248,7 @@ test('events that repeat are told once for each slot, and routine ones belong to
     [`garbageIgnored 3 ${r(1)}`, null],
     ['repeatAsked 3', null],
   ]);
-  expect(badgerEvents.tell({ note: 'proposed', n: 3, text: null }, scene)).toBeNull();
+  expect(badgerEvents.tell({ note: 'proposed', n: 3, batch: {} }, scene)).toBeNull();
 });
 
 test.each<[BadgerNote, string, string]>([

@@ -143,7 +143,11 @@ test.each<[ProtocolName, string[], number[], number]>([
 
 test.each([
   [{ note: 'proposed', view: 2, commands: 0 }, null, '2'],
-  [{ note: 'certified', phase: 'prepare', view: 2, block: '' }, 'certified prepare 2', '2'],
+  [
+    { note: 'certified', phase: 'prepare', view: 2, block: 'a'.repeat(64) },
+    'certified prepare 2',
+    '2',
+  ],
   [{ note: 'viewEntered', view: 2, leader: null, by: 'timeouts' }, 'viewEntered 2', null],
   [{ note: 'timedOut', view: 2, leader: null, reason: 'late' }, 'timedOut 2', null],
 ] as const)(

@@ -13,7 +13,7 @@ import { compareStamps, mergedBytesMax } from '#protocols/noconsensus/rules.ts';
 import { heartbeatTimer, type StoreEffect } from '#protocols/noconsensus/state.ts';
 import { applyWrites } from '#runtime/host/storage.ts';
 import { seated } from '../shared/client/options.ts';
-import { c, put, r, roster } from '../fixtures/ids.ts';
+import { c, put, r, roster, shownPut } from '../fixtures/ids.ts';
 import { isFullSize } from '../../setup/size.ts';
 
 class Seat {
@@ -243,8 +243,8 @@ test('[NC9] a write is lost only if the winner was written without knowledge of 
   expect(notes(b.put(3, 'pizza'))).toMatchObject([{}, { note: 'overwritten', lead: 2 }]);
   expect(notes(b.hear(0, write as StoreMessage)).at(-1)).toMatchObject({
     note: 'lost',
-    text: 'put lunch=pizza',
-    took: 'put lunch=cake',
+    losingWrite: shownPut('lunch', 'pizza'),
+    winningWrite: shownPut('lunch', 'cake'),
     time: 3,
     lead: 2,
   });

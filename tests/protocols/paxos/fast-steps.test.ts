@@ -22,6 +22,7 @@ import {
   Y,
   type Seat,
 } from './seat.ts';
+import { shownPut } from '../fixtures/ids.ts';
 
 const all = [0, 1, 2, 3, 4];
 const acceptor = (switches: string[] = []) => following(fastPaxos, { n: 5, switches });
@@ -148,7 +149,7 @@ describe('[FP9] a contact', () => {
     seat.write();
     const step = votes(seat, [X, X, X, X]);
     expect(step.notes).toEqual([
-      { note: 'slotLost', slot: 1, wanted: 'put k=own', value: 'put k=x' },
+      { note: 'slotLost', slot: 1, wanted: shownPut('k', 'own'), value: shownPut('k', 'x') },
     ]);
     expect([step.of('Help'), step.of('Propose')]).toMatchObject([
       [{ value: OWN }],

@@ -20,6 +20,7 @@ import {
   Y,
 } from './seat.ts';
 import { nonEmpty } from '../../setup/present.ts';
+import { shownPut } from '../fixtures/ids.ts';
 
 function preparing(n = 3): Seat {
   const seat = new Seat(paxos, { n });
@@ -59,10 +60,17 @@ describe('phase 1', () => {
     const first = seat.write();
     expect(first.effects[0]).toMatchObject({ type: 'persist', writes: [{ value: 1 }] });
     expect(first.sent[0]).toEqual({ ...prepare(1), to: [0, 1, 2] });
-    expect(first.notes).toEqual([{ note: 'prepared', slot: 1, ballot: 1, wanted: 'put k=own' }]);
+    expect(first.notes).toEqual([
+      { note: 'prepared', slot: 1, ballot: 1, wanted: shownPut('k', 'own') },
+    ]);
     const second = seat.hear(0, promise(1));
     expect(second.of('Accept')).toEqual([{ ...accept(1, 1, [OWN]), to: [0, 1, 2] }]);
-    expect(second.notes[0]).toEqual({ note: 'proposed', slot: 1, ballot: 1, value: 'put k=own' });
+    expect(second.notes[0]).toEqual({
+      note: 'proposed',
+      slot: 1,
+      ballot: 1,
+      value: shownPut('k', 'own'),
+    });
     expect([first.timers, second.timers]).toEqual(Array(2).fill({ retry: [300, 600] }));
   });
 
@@ -99,7 +107,9 @@ describe('phase 2', () => {
     expect(step.sent).toEqual([
       { type: 'Decided', votes: [vote(1, 1, OWN)], decidedUpTo: 1, to: [0, 2] },
     ]);
-    expect(step.notes).toEqual([{ note: 'chosen', slot: 1, ballot: 1, value: 'put k=own' }]);
+    expect(step.notes).toEqual([
+      { note: 'chosen', slot: 1, ballot: 1, value: shownPut('k', 'own') },
+    ]);
     expect([step.replies, step.timers]).toMatchObject([
       [{ type: 'done', seq: 1, index: 1 }],
       { retry: null },

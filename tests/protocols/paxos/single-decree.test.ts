@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { paxos } from '#protocols/paxos/protocol.ts';
 import { timers } from '#protocols/paxos/state.ts';
 import { Desk } from './desk.ts';
+import { shownPut } from '../fixtures/ids.ts';
 
 /** Replica 1 has its promises for ballot 1, and has accepted x itself. */
 function proposedX(): Desk {
@@ -46,7 +47,7 @@ test('[SPS2] [SP4] [SP9] a chosen value that nobody knows is proposed again', ()
   desk.write(2, 'y');
   desk.flow();
   expect(desk.noted('inherited')).toMatchObject([
-    { wanted: 'put k=y', value: 'put k=x', acceptedIn: 1 },
+    { wanted: shownPut('k', 'y'), value: shownPut('k', 'x'), acceptedIn: 1 },
   ]);
   expect(desk.log(0)).toBe('x y');
 });
@@ -137,7 +138,7 @@ test('[SPS10] after a restart, a proposer takes a new ballot, which finds its ol
   desk.restart(1);
   desk.write(1, 'y');
   desk.flow();
-  expect(desk.noted('inherited')).toMatchObject([{ ballot: 4, value: 'put k=x' }]);
+  expect(desk.noted('inherited')).toMatchObject([{ ballot: 4, value: shownPut('k', 'x') }]);
   expect(desk.log(2)).toBe('x y');
 });
 

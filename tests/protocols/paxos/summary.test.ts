@@ -9,7 +9,7 @@ import { paxosEvents, type PaxosNote } from '#protocols/paxos/events.ts';
 import { codec, noop, type PaxosMessage } from '#protocols/paxos/messages.ts';
 import { fastPaxos, multiPaxos, paxos } from '#protocols/paxos/protocol.ts';
 import { deedsMax, timers } from '#protocols/paxos/state.ts';
-import { detailOf, summarize, summarizeMessage, textOf } from '#protocols/paxos/summary.ts';
+import { detailOf, summarize, summarizeMessage, summarizeValue } from '#protocols/paxos/summary.ts';
 import { c, r, request, roster, writer, shownPut } from '../fixtures/ids.ts';
 import {
   accept,
@@ -35,7 +35,12 @@ const details = (seat: Seat) => detailOf(shown(seat));
 describe('the summary of a replica', () => {
   test('a value is named by its first command', () => {
     const three = { taker: 0, requests: [X, Y, OWN].flatMap(({ requests }) => requests) };
-    expect([noop, X, three].map(textOf)).toEqual(['a no-op', 'put k=x', 'put k=x and 2 more']);
+    const said = [noop, X, three].map((value) => {
+      const note = { note: 'chosen', slot: 1, ballot: 1, value: summarizeValue(value) } as const;
+      const line = paxosEvents.tell(note, { who: r(0), nameOf: () => 'Ana', waited: '' });
+      return /: (.*) is chosen/.exec(line?.text ?? '')?.[1];
+    });
+    expect(said).toEqual(['a no-op', 'put k = x', 'put k = x and 2 more']);
   });
 
   test('a follower shows its leader, its decisions and its votes, with gaps', () => {
@@ -308,14 +313,26 @@ test('the three forms: unsigned, one answer is enough, and only Multi-Paxos read
 const place = { slot: 4, ballot: 2 };
 
 test.each<[PaxosNote, string]>([
-  [{ note: 'prepared', ...place, wanted: 'x' }, 'election 4 null'],
-  [{ note: 'proposed', ...place, value: 'x' }, 'plain 4 null'],
-  [{ note: 'inherited', ...place, wanted: 'x', value: 'y', acceptedIn: 1 }, 'warning 4 null'],
+  [{ note: 'prepared', ...place, wanted: shownPut('k', 'x') }, 'election 4 null'],
+  [{ note: 'proposed', ...place, value: shownPut('k', 'x') }, 'plain 4 null'],
+  [
+    {
+      note: 'inherited',
+      ...place,
+      wanted: shownPut('k', 'x'),
+      value: shownPut('k', 'y'),
+      acceptedIn: 1,
+    },
+    'warning 4 null',
+  ],
   [{ note: 'accepted', ...place }, 'plain 4 null'],
-  [{ note: 'chosen', ...place, value: 'x' }, 'commit 4 null'],
+  [{ note: 'chosen', ...place, value: shownPut('k', 'x') }, 'commit 4 null'],
   [{ note: 'ballotRefused', from: r(0), ballot: 2, promised: 3 }, 'election 2 null'],
   [{ note: 'ballotLost', ...place, by: 3 }, 'election 4 null'],
-  [{ note: 'slotLost', slot: 4, wanted: 'x', value: 'y' }, 'plain 4 null'],
+  [
+    { note: 'slotLost', slot: 4, wanted: shownPut('k', 'x'), value: shownPut('k', 'y') },
+    'plain 4 null',
+  ],
   [{ note: 'preVoteStarted', ballot: 2 }, 'election null null'],
   [{ note: 'electionStarted', ballot: 2 }, 'election null null'],
   [{ note: 'becameLeader', ballot: 2, kept: 0, gaps: 0 }, 'election null null'],

@@ -4,7 +4,7 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import { noop, type Value } from '#protocols/paxos/messages.ts';
 import { fastPaxos, multiPaxos, paxos } from '#protocols/paxos/protocol.ts';
 import { timers } from '#protocols/paxos/state.ts';
-import { c, put, r, request } from '../fixtures/ids.ts';
+import { c, put, r, request, shownPut } from '../fixtures/ids.ts';
 import {
   accept,
   accepted,
@@ -86,7 +86,7 @@ describe('[SP10] help', () => {
   test('a helper proposes all values in the order of their arrival, but only while it has one itself', () => {
     const seat = new Seat(paxos);
     expect(seat.hear(2, help(Y)).effects).toEqual([]);
-    expect(seat.write().notes).toMatchObject([{ note: 'prepared', wanted: 'put k=y' }]);
+    expect(seat.write().notes).toMatchObject([{ note: 'prepared', wanted: shownPut('k', 'y') }]);
     seat.hear(0, help(X));
     expect(winAll(seat)).toEqual([Y, OWN]);
     seat.write(valueOf(1, 2));

@@ -244,7 +244,7 @@ test.each([
     { topic: 'prepared 2 5', decision: '2 5' },
   ],
   [
-    { note: 'proposed', view: 2, n: 5, batch: 'none', text: '' },
+    { note: 'proposed', view: 2, n: 5, content: 'none', batch: {} },
     { topic: null, decision: '2 5' },
   ],
 ] as const)(

@@ -57,7 +57,7 @@ describe('the primary', () => {
   test('[P4] [K2] stores pre-prepare and batch before it sends them, and neither prepares nor waits', () => {
     const effects = new Bench({ self: r(0) }).request(1);
     expect(writtenBefore('PRE-PREPARE', effects)).toEqual(['batch/1', 'pre/1']);
-    expect(notes(effects)).toEqual(['proposed batch=commands n=1 text=put x=1 view=0']);
+    expect(notes(effects)).toEqual(['proposed batch=put x=1 content=commands n=1 view=0']);
     expect([sends(effects), timer('request', effects)]).toEqual([[toAll('PRE-PREPARE')], []]);
   });
 
@@ -420,9 +420,9 @@ describe('a NEW-VIEW', () => {
     expect(notes(effects)).toEqual([
       'newViewSaid slots=2 view=1',
       'viewEntered leads=true primary=1 view=1',
-      'proposed batch=none n=1 text= view=1',
-      'proposed batch=missing n=2 text= view=1',
-      'proposed batch=commands n=3 text=put x=99 view=1',
+      'proposed batch= content=none n=1 view=1',
+      'proposed batch= content=missing n=2 view=1',
+      'proposed batch=put x=99 content=commands n=3 view=1',
     ]);
     expect(sends(effects)).toContain('FETCH-BATCH to 0 2 3');
   });

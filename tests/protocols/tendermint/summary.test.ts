@@ -136,7 +136,7 @@ describe('the summary of a replica', () => {
       for (const i of [0, 1, 2]) bench.prevotes([i], round, batch(10 * round + i + 1));
     const [height] = heightsOf(bench);
     expect(height?.rounds.map(({ round }) => round)).toEqual([1, 2, 3, 4, 5, 6]);
-    expect([height?.values.length, height?.rounds.at(-1)?.prevotes]).toEqual([16, 'p??.']);
+    expect([height?.values.length, height?.rounds.at(-1)?.prevotes]).toEqual([16, '9??.']);
     const { detail } = summarize(bench.state);
     expect(v.parse(detailSchema, detail)).toEqual(detail);
   });
@@ -257,14 +257,17 @@ test('Tendermint signs, needs f + 1 answers, and has no switches, operations or 
 const place = { height: 4, round: 2 };
 
 test.each<[TendermintNote, string]>([
-  [{ note: 'proposed', ...place, validRound: 1, text: 'x' }, 'plain 4 2'],
+  [{ note: 'proposed', ...place, validRound: 1, batch: shownPut('x', '1') }, 'plain 4 2'],
   [{ note: 'proposalRefused', ...place, from: r(0), reason: 'not-proposer' }, 'warning null'],
   [
     { note: 'prevotedNil', ...place, proposer: r(0), lockedRound: 1, reason: 'locked' },
     'warning null',
   ],
-  [{ note: 'lockOpened', ...place, lockedRound: 0, validRound: 1, text: 'x' }, 'election null'],
-  [{ note: 'locked', ...place, text: 'x' }, 'plain 4 2'],
+  [
+    { note: 'lockOpened', ...place, lockedRound: 0, validRound: 1, batch: shownPut('x', '1') },
+    'election null',
+  ],
+  [{ note: 'locked', ...place, batch: shownPut('x', '1') }, 'plain 4 2'],
   [{ note: 'precommittedNil', ...place, reason: 'no-quorum' }, 'plain null'],
   [{ note: 'roundBegan', ...place, proposer: r(0), reason: 'undecided' }, 'election null'],
   [{ note: 'voteIgnored', ...place, from: r(0), kind: 'PRECOMMIT' }, 'warning null'],

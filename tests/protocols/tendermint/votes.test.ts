@@ -14,7 +14,7 @@ import {
   timeoutOf,
 } from '#protocols/tendermint/rules.ts';
 import { missingBatches, relevanceOf } from '#protocols/tendermint/votes.ts';
-import { r, roster } from '../fixtures/ids.ts';
+import { r, roster, shownPut } from '../fixtures/ids.ts';
 import { batch } from '../pbft/statements.ts';
 import { by, checkpoint } from '../pbft/testimony.ts';
 import {
@@ -173,7 +173,7 @@ describe('[TM2] proposals', () => {
     const bench = new Bench(0);
     const effects = bench.request();
     expect(notesIn(effects)).toEqual([
-      { note: 'proposed', height: 1, round: 0, validRound: null, text: 'put x=1' },
+      { note: 'proposed', height: 1, round: 0, validRound: null, batch: shownPut('x', '1') },
     ]);
     expect([timersIn(effects), sent(bench.request(B))]).toEqual([[], ['REQUEST']]);
     expect(messagesIn(bench.restarted().born)[0]).toMatchObject({ type: 'PROPOSAL', batch: A });
@@ -232,7 +232,9 @@ describe('[TM16] votes', () => {
     const bench = new Bench();
     bench.offer(0, A);
     const effects = bench.prevotes([0, 1], 0, A);
-    expect(notesIn(effects)).toEqual([{ note: 'locked', height: 1, round: 0, text: 'put x=1' }]);
+    expect(notesIn(effects)).toEqual([
+      { note: 'locked', height: 1, round: 0, batch: shownPut('x', '1') },
+    ]);
     expect(addressed(effects)).toMatchObject([{ type: 'PRECOMMIT', proof: [], to: [0, 1, 2, 3] }]);
     const later = new Bench().lock(1, A);
     later.drawInto(2);

@@ -108,7 +108,7 @@ return [message];`);
   const [comparison] = comparisonsOf(liar.exchanges, voters);
   const field = {
     path: 'statement.body.digest',
-    text: `${digestOf([]).slice(0, 8)}…`,
+    value: { type: 'digest', digits: digestOf([]).slice(0, 8) },
     isChanged: true,
   };
   const fields = [{ isChanged: false }, { isChanged: false }, field, { isChanged: false }];
@@ -117,7 +117,7 @@ return [message];`);
     rows: [
       { to: [2], isChanged: false, lines: [2] },
       { to: [3], isChanged: true, sent: [], lines: [2, 3] },
-      { to: [4], isChanged: true, sent: [{ fields }], prints: [{ text: 'for 4' }] },
+      { to: [4], isChanged: true, sent: [{ fields }], prints: ['for 4'] },
     ],
   });
 });

@@ -58,8 +58,8 @@ describe.each(sampled(protocolNames))('%s', (protocol) => {
   test('TypeScript accepts its examples and its real messages, and finds a misspelt field', async () => {
     const { messages } = await tried(protocol, lieOf('console.log(message);\nreturn [message];'));
     const printed = messages.flatMap(({ samples }) => samples.flatMap(({ rows }) => rows));
-    const whole = printed.flatMap(({ prints }) => prints).filter(({ text }) => text.endsWith('}'));
-    const real = `const real: Message[] = [${whole.map(({ text }) => text).join()}];`;
+    const whole = printed.flatMap(({ prints }) => prints).filter((text) => text.endsWith('}'));
+    const real = `const real: Message[] = [${whole.join()}];`;
     const files = [
       honestLie,
       real,

@@ -5,6 +5,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Event } from '#protocols/shared/contract/replica.ts';
 import { Service } from '#protocols/shared/contract/service.ts';
 import { protocolNames, type ProtocolName } from '#protocols/registry.ts';
+import { descriptionText } from '#runtime/tab/message-words.ts';
 import { recordedStep } from '#runtime/replay/recorded-step.ts';
 import { replay } from '#runtime/replay/replay.ts';
 import { replayWords, type ReplayWords } from '#runtime/replay/words.ts';
@@ -58,7 +59,7 @@ describe.each(size<readonly ProtocolName[]>({ quick: ['pbft'], full: protocolNam
       const number = changedRequest(life.text)?.step ?? 0;
       const place = { member: life.born[0].self, incarnation: incarnationOf(life) };
       const found = await recordedStep(file, { ...place, number });
-      expect(found?.took).toMatch(/put|get|cas|delete|instance/);
+      expect(descriptionText(present(found).took)).toMatch(/put|get|cas|delete|instance/);
       const next = await recordedStep(file, { ...place, number: number + 1 });
       expect(next?.before).toEqual(present(found).after);
       expect(await recordedStep(file, { ...place, incarnation: 99, number })).toBeNull();

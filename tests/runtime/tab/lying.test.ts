@@ -7,9 +7,9 @@ import { profiles } from '#protocols/shared/contract/timing.ts';
 import { RequestPool } from '#protocols/shared/kit/requests/request-pool.ts';
 import { loadSandbox } from '#runtime/sandbox/sandbox.ts';
 import { makeLiar } from '#runtime/tab/replica/lying.ts';
-import { wordsOf } from '#runtime/tab/message-words.ts';
+import { descriptionText, wordsOf } from '#runtime/tab/message-words.ts';
 import { SwitchableReplica, type AnyReplica } from '#runtime/tab/replica/switchable-replica.ts';
-import type { LieShown } from '#runtime/tab/worker-messages.ts';
+import type { LieShown, ToldMessage } from '#runtime/tab/worker-messages.ts';
 import { whoGotWhat } from '#ui/cluster/lies/who-got-what.ts';
 import { batch, commit, prePrepare } from '../../protocols/pbft/statements.ts';
 import { roster } from '../../protocols/fixtures/ids.ts';
@@ -45,6 +45,18 @@ async function turn(behaviours: readonly Behaviour[], step: AnyReplica['step'] =
   return { liar: await makeLiar({ state, step }, { ...order, sandbox: loadSandbox }), lies };
 }
 
+/** The messages with their descriptions as text. */
+const worded = (messages: readonly ToldMessage[] = []) =>
+  messages.map((message) => ({ ...message, text: descriptionText(message.description) }));
+
+const wordedLie = ({ what, instead, sent, heard, taken }: LieShown) => ({
+  what,
+  instead: worded(instead),
+  sent: worded(sent),
+  heard: worded(heard),
+  taken: worded(taken),
+});
+
 const receivers = (effects: readonly Effect<unknown, unknown>[]) =>
   effects.flatMap((effect) => (effect.type === 'send' ? effect.to : []));
 
@@ -60,9 +72,9 @@ describe('a lying replica', () => {
   test('[PB1] sends two versions, and its screen shows the false and the honest one', async () => {
     const { liar, lies } = await turn([behaviour('PB1')]);
     liar.step(wake);
-    const texts = new Set(lies.flatMap(({ sent }) => sent.map(({ text }) => text)));
+    const texts = new Set(lies.flatMap(({ sent }) => worded(sent).map(({ text }) => text)));
     expect(texts.size).toBe(2);
-    expect(texts).toContain(lies[0]?.instead[0]?.text);
+    expect(texts).toContain(worded(lies[0]?.instead)[0]?.text);
   });
 
   test('[PB1, G2] its screen says who got which command, and who was left out', async () => {
@@ -98,7 +110,7 @@ describe('a lying replica', () => {
   test('[G11] can ignore clients, and its screen shows which', async () => {
     const { liar, lies } = await turn([behaviour('G11')]);
     liar.step({ type: 'request', requests });
-    expect(lies).toMatchObject([
+    expect(lies.map(wordedLie)).toMatchObject([
       {
         what: 'G11',
         instead: [],
@@ -116,7 +128,7 @@ describe('a lying replica', () => {
     liar.step({ type: 'request', requests: requests.slice(1) });
     expect(lies).toEqual([]);
     liar.step({ type: 'request', requests });
-    expect(lies[0]?.taken).toMatchObject([{ text: 'put k2=x, put k1=x' }]);
+    expect(worded(lies[0]?.taken)).toMatchObject([{ text: 'put k2=x, put k1=x' }]);
   });
 
   test('[G13] can send a false answer, and its screen shows both answers', async () => {
@@ -125,7 +137,7 @@ describe('a lying replica', () => {
     const reply = { type: 'done', seq: 3, index: 7, result, leader: null } as const;
     const { liar, lies } = await turn([behaviour('G13')], () => [{ type: 'reply', to, reply }]);
     liar.step(wake);
-    expect(lies).toMatchObject([
+    expect(lies.map(wordedLie)).toMatchObject([
       {
         instead: [{ with: [others[1]], name: 'answer', text: 'its command 3: x' }],
         sent: [{ with: [others[1]], text: 'its command 3: no value' }],

@@ -1,7 +1,6 @@
 /** Batches of signed client requests that are ordered together. */
 import * as v from 'valibot';
 import { listBytesMax, requestBytes } from './batches.ts';
-import { shortCommand } from '#protocols/shared/contract/command-text.ts';
 import { type Command, fieldIn, fieldsOf } from '#protocols/shared/contract/commands.ts';
 import type { Writer } from '../encoding/binary.ts';
 import { integerBlock, textBlock, writeHex } from '../encoding/binary-blocks.ts';
@@ -12,7 +11,6 @@ import {
 } from '#protocols/shared/contract/client.ts';
 import { memberIdLength } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { shorten } from '#protocols/shared/contract/words.ts';
 
 /** Requests that are ordered as one unit. */
 export type Batch = readonly SignedRequest[];
@@ -77,10 +75,4 @@ function writeCommand(out: Writer, command: Command): void {
   for (const { name, codec, digestCodec = codec } of fieldsOf(command.op)) {
     digestCodec.write(out, fieldIn(command, name));
   }
-}
-
-/** For notes, whose form saved runs fix: `put x=1 and 3 more`. Summaries use `summarizeBatch`. */
-export function describeBatch([first, ...more]: Batch): string {
-  if (!first) return '';
-  return shorten(shortCommand(first.command)) + (more.length > 0 ? ` and ${more.length} more` : '');
 }

@@ -50,6 +50,8 @@ import type { RoomView } from '#ui/screens/room/view.ts';
 import type { SignalingView } from '#ui/cluster/status/signaling.ts';
 import { nameTag } from '#ui/cluster/model/foreign/tags.ts';
 import { filterOf, type Untagged } from '#ui/cluster/model/foreign/filter.ts';
+import type { HistoryVerdict } from '#protocols/shared/checking/linearizability/index.ts';
+import { commandSchema } from '#protocols/shared/contract/client.ts';
 import { Tagging } from '#ui/cluster/model/foreign/tagging.ts';
 import { missingFingerprints } from '#ui/cluster/model/foreign/written.ts';
 import { isolated } from '#protocols/shared/contract/words.ts';
@@ -117,7 +119,7 @@ export class RoomScreen {
       (id) => this.session.run?.witness(id) ?? ownReplica,
     );
     this.#stop.push(
-      this.session.listen((news) => this.#onSessionNews(this.#tagging.news(news, this.session.id))),
+      this.session.listen((news) => this.#onSessionNews(this.#tagging.news(news, this.session))),
     );
     this.#stop.push(visit.door.onChange(() => this.#redraw.soon()));
     this.#stop.push(visit.hall.listen(({ type }) => type === 'changed' && this.#redraw.soon()));
@@ -174,15 +176,16 @@ export class RoomScreen {
   /** Checks whether one order explains what all clients saw. `local`: includes reads by `local`. */
   inquire(local: boolean): void {
     const told = () => this.#redraw.soon();
-    const tagged = <T>(verdict: T): T => this.#tagging.data(verdict, this.session.id);
+    const tagged = (verdict: HistoryVerdict) => this.#tagging.verdict(verdict, this.session.id);
     void this.#measured.inquire(this.session.inquiry, { local, told, name: nameTag, tagged });
   }
 
   #onSent(id: number | null, command: ClientCommand): void {
     const self = this.session.id;
     this.#problem = id === null ? 'There is no epoch yet: nothing can be written.' : '';
-    if (id !== null)
-      this.#commands.sent(id, this.#tagging.data(command, self, self), this.#platform.clock.now());
+    if (id === null) return;
+    const tagged = this.#tagging.data(commandSchema, command, self, self);
+    this.#commands.sent(id, tagged, this.#platform.clock.now());
   }
 
   #onLinkSet({ peer, cut }: LinkFault): void {

@@ -1,5 +1,5 @@
 /** Counts the messages that one replica has sent to others since it started, by kind. */
-import type { Counts, CountSorter } from '#protocols/shared/contract/counts.ts';
+import { countedIds, type Counts, type CountSorter } from '#protocols/shared/contract/counts.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { TraceEvent } from './trace.ts';
 
@@ -8,10 +8,13 @@ export type Totals = Readonly<Record<string, number>>;
 
 export class MessageTally<M> {
   readonly #sorter: CountSorter<M> | null;
+  /** A liar's malformed message may be sorted into another kind, and screens refuse a trace that has one. */
+  readonly #kinds: ReadonlySet<string>;
   readonly #totals: Record<string, number> = {};
 
   constructor(counts: Counts<M> | undefined) {
     this.#sorter = counts?.sorter() ?? null;
+    this.#kinds = new Set(countedIds(counts));
   }
 
   get totals(): Totals {
@@ -27,7 +30,8 @@ export class MessageTally<M> {
       for (const to of effect.to) {
         if (to === replica) continue;
         const kind = kindOf(effect.message, to, sorter);
-        if (kind !== null) this.#totals[kind] = (this.#totals[kind] ?? 0) + 1;
+        if (kind === null || !this.#kinds.has(kind)) continue;
+        this.#totals[kind] = (this.#totals[kind] ?? 0) + 1;
       }
     }
   }

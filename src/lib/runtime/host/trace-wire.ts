@@ -12,7 +12,9 @@ import {
   type ClientMessage,
   replicaIdSchema,
   resultSchema,
+  writerSchema,
 } from '#protocols/shared/contract/client.ts';
+import { countedIds } from '#protocols/shared/contract/counts.ts';
 import { bitSchema } from '#protocols/shared/contract/instances.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import {
@@ -20,7 +22,6 @@ import {
   idsSchema,
   messageSummarySchema,
   summarySchema,
-  textSchema,
   type ReplicaSummary,
   batchSummarySchema,
   summarizeBatch,
@@ -28,6 +29,7 @@ import {
 import type { ProtocolOutline } from '#protocols/shared/contract/protocol.ts';
 import { ownerOf, type ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
+import type { Terms } from '#protocols/shared/contract/terms.ts';
 import { digestsMax, executedDigestSchema, type ExecutedDigest } from './executed-digests.ts';
 import type { LogicalMoment } from './logical-clock.ts';
 import { shownMessage } from './shown-message.ts';
@@ -40,78 +42,90 @@ export const shownOfAKind = 12;
 
 /** More than fit into the frame of an honest batch. Each event costs every screen work. */
 const eventsPerBatchMax = 160;
-/** More kinds of messages than any protocol counts. */
-const kindsCountedMax = 32;
 /** Commands that a step shows of the requests that caused it. */
 const requestsShown = 2;
 
-export const causeSchema = v.variant('type', [
-  v.strictObject({
-    type: v.literal('start'),
-    incarnation: integerSchema,
-    records: integerSchema,
-  }),
-  v.strictObject({
-    type: v.literal('receive'),
-    from: replicaIdSchema,
-    message: messageSummarySchema,
-  }),
-  v.strictObject({
-    type: v.literal('timeout'),
-    timer: textSchema(64),
-    silentTicks: integerSchema,
-  }),
-  v.strictObject({ type: v.literal('wake'), elapsedTicks: integerSchema }),
-  v.strictObject({
-    type: v.literal('request'),
-    requests: integerSchema,
-    /** The first commands, so that screens know their writers before any log has them. */
-    first: v.pipe(
-      v.array(v.strictObject({ batch: batchSummarySchema, writer: replicaIdSchema })),
-      v.maxLength(requestsShown),
-    ),
-  }),
-  v.strictObject({
-    type: v.literal('operate'),
-    operation: v.variant('type', [
-      v.strictObject({ type: v.literal('propose'), instance: integerSchema, value: bitSchema }),
-      v.strictObject({ type: v.literal('toss') }),
-      v.strictObject({ type: v.literal('transferLeadership'), to: replicaIdSchema }),
-      v.strictObject({
-        type: v.literal('changeMembership'),
-        voters: idsSchema,
-        learners: idsSchema,
-      }),
-    ]),
-  }),
-  v.strictObject({ type: v.literal('answer'), found: textSchema(16) }),
-]);
+/** Stands for a timer that its protocol's terms do not name. A lie or a student's file may give a timer any name. */
+const otherTimer = 'other';
 
-export const effectSchema = <N>(note: v.GenericSchema<unknown, N>) =>
+const timerSchema = ({ timers, patience }: Terms) =>
+  v.picklist([...Object.keys(timers), ...patience, otherTimer]);
+
+const isNamed = (timer: string, { timers, patience }: Terms): boolean =>
+  Object.hasOwn(timers, timer) || patience.includes(timer);
+
+type Outline<N> = Pick<
+  ProtocolOutline<unknown, unknown, N>,
+  'events' | 'detail' | 'terms' | 'counts'
+>;
+
+export const causeSchema = ({ terms }: Pick<Outline<unknown>, 'terms'>) =>
+  v.variant('type', [
+    v.strictObject({
+      type: v.literal('start'),
+      incarnation: integerSchema,
+      records: integerSchema,
+    }),
+    v.strictObject({
+      type: v.literal('receive'),
+      from: replicaIdSchema,
+      message: messageSummarySchema,
+    }),
+    v.strictObject({
+      type: v.literal('timeout'),
+      timer: timerSchema(terms),
+      silentTicks: integerSchema,
+    }),
+    v.strictObject({ type: v.literal('wake'), elapsedTicks: integerSchema }),
+    v.strictObject({
+      type: v.literal('request'),
+      requests: integerSchema,
+      /** The first commands, so that screens know their writers before any log has them. */
+      first: v.pipe(
+        v.array(v.strictObject({ batch: batchSummarySchema, writer: writerSchema })),
+        v.maxLength(requestsShown),
+      ),
+    }),
+    v.strictObject({
+      type: v.literal('operate'),
+      operation: v.variant('type', [
+        v.strictObject({ type: v.literal('propose'), instance: integerSchema, value: bitSchema }),
+        v.strictObject({ type: v.literal('toss') }),
+        v.strictObject({ type: v.literal('transferLeadership'), to: replicaIdSchema }),
+        v.strictObject({
+          type: v.literal('changeMembership'),
+          voters: idsSchema,
+          learners: idsSchema,
+        }),
+      ]),
+    }),
+    v.strictObject({ type: v.literal('answer') }),
+  ]);
+
+export const effectSchema = <N>({ terms, events }: Outline<N>) =>
   v.variant('type', [
     v.strictObject({ type: v.literal('send'), to: idsSchema, message: messageSummarySchema }),
-    v.strictObject({ type: v.literal('setTimer'), timer: textSchema(64), ticks: integerSchema }),
-    v.strictObject({ type: v.literal('cancelTimer'), timer: textSchema(64) }),
+    v.strictObject({
+      type: v.literal('setTimer'),
+      timer: timerSchema(terms),
+      ticks: integerSchema,
+    }),
+    v.strictObject({ type: v.literal('cancelTimer'), timer: timerSchema(terms) }),
     v.strictObject({
       type: v.literal('apply'),
       index: integerSchema,
       command: v.nullable(commandSchema),
-      writer: v.exactOptional(replicaIdSchema),
+      writer: v.exactOptional(writerSchema),
       result: resultSchema,
     }),
     v.strictObject({ type: v.literal('restore'), index: integerSchema }),
     v.strictObject({ type: v.literal('reply'), to: clientIdSchema, reply: clientReplySchema }),
-    v.strictObject({ type: v.literal('note'), note }),
+    v.strictObject({ type: v.literal('note'), note: events.schema }),
   ]);
 
-/** The form of {@link TraceBatch} with one protocol's notes and details. */
-export function traceBatchSchema<N>({
-  events,
-  detail,
-}: Pick<ProtocolOutline<unknown, unknown, N>, 'events' | 'detail'>): v.GenericSchema<
-  unknown,
-  TraceBatch<N>
-> {
+/** The form of {@link TraceBatch} with one protocol's notes and details. It marks all foreign text in a trace. */
+export function traceBatchSchema<N>(protocol: Outline<N>): v.GenericSchema<unknown, TraceBatch<N>> {
+  const counted = countedIds(protocol.counts);
   return v.strictObject({
     type: v.literal('steps'),
     cluster: clusterSchema,
@@ -119,8 +133,8 @@ export function traceBatchSchema<N>({
     at: integerSchema,
     lamport: integerSchema,
     heard: byReplicaSchema(v.strictTuple([integerSchema, integerSchema])),
-    summary: summarySchema(detail),
-    sent: v.pipe(v.record(textSchema(32), integerSchema), v.maxEntries(kindsCountedMax)),
+    summary: summarySchema(protocol.detail),
+    sent: v.pipe(v.record(v.picklist(counted), integerSchema), v.maxEntries(counted.length)),
     digests: v.exactOptional(v.pipe(v.array(executedDigestSchema), v.maxLength(digestsMax))),
     events: v.pipe(
       v.array(
@@ -129,8 +143,8 @@ export function traceBatchSchema<N>({
           at: integerSchema,
           lamport: integerSchema,
           clock: v.pipe(v.array(integerSchema), v.maxLength(limits.votersMax)),
-          cause: causeSchema,
-          effects: v.pipe(v.array(effectSchema(events.schema)), v.maxLength(8 * shownOfAKind)),
+          cause: causeSchema(protocol),
+          effects: v.pipe(v.array(effectSchema(protocol)), v.maxLength(8 * shownOfAKind)),
           elided: integerSchema,
         }),
       ),
@@ -159,7 +173,7 @@ export interface TraceBatch<N> {
 }
 
 /** One event as a screen needs it: summaries of messages, the number of requests, no disk records. */
-type ShownCause = v.InferOutput<typeof causeSchema>;
+type ShownCause = v.InferOutput<ReturnType<typeof causeSchema>>;
 
 export interface ShownEvent<N> {
   readonly number: number;
@@ -198,12 +212,14 @@ function showCause<M, S, N>(
   switch (cause.type) {
     case 'receive':
       return { ...cause, message: shownMessage(protocol, cause.message) };
+    case 'timeout':
+      return isNamed(cause.timer, protocol.terms) ? cause : { ...cause, timer: otherTimer };
     case 'request':
       return { type: 'request', requests: cause.requests.length, first: firstOf(cause.requests) };
     case 'operate':
       return { type: 'operate', operation: copyOf(cause.operation) };
     case 'answer':
-      return { type: 'answer', found: cause.answer.type };
+      return { type: 'answer' };
     default:
       return cause;
   }
@@ -232,6 +248,9 @@ function showEffect<M, S, N>(
       return null;
     case 'send':
       return { ...effect, to: [...effect.to], message: shownMessage(protocol, effect.message) };
+    case 'setTimer':
+    case 'cancelTimer':
+      return isNamed(effect.timer, protocol.terms) ? effect : { ...effect, timer: otherTimer };
     default:
       return effect;
   }

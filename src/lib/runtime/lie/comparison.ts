@@ -1,10 +1,17 @@
-/** The honest message beside those that a lie sent in its place, as short texts with the differences marked. */
+/** The honest message beside those that a lie sent in its place, field by field, with the differences marked. */
 import * as v from 'valibot';
 import { commandSchema } from '#protocols/shared/contract/client.ts';
-import { shortCommand } from '#protocols/shared/contract/command-text.ts';
+import { foreignText } from '#protocols/shared/contract/foreign-text.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { type Frozen, summarizeBatch } from '#protocols/shared/contract/summary.ts';
 import { shorten } from '#protocols/shared/contract/words.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
+import {
+  describeScalar,
+  type FieldValue,
+  fieldValueSchema,
+  fieldValueText,
+} from '#runtime/host/field-value.ts';
 import { commandsIn } from '#runtime/host/shown-message.ts';
 
 /** One call of `lie`. */
@@ -18,34 +25,37 @@ export interface LieCall {
   readonly prints: readonly string[];
 }
 
-export interface ComparedField {
-  /** As the lie's author writes it: `statement.body.digest`. */
-  readonly path: string;
-  readonly text: string;
-  readonly isChanged: boolean;
-}
+/** A text that the lie may have chosen. */
+const wordsSchema = foreignText('words', v.string());
 
-export interface MessageCard {
-  readonly type: string;
-  readonly fields: readonly ComparedField[];
-  readonly isChanged: boolean;
-}
+const cardSchema = v.strictObject({
+  type: wordsSchema,
+  fields: v.array(
+    v.strictObject({
+      /** As the lie's author writes it: `statement.body.digest`. */
+      path: wordsSchema,
+      value: fieldValueSchema,
+      isChanged: v.boolean(),
+    }),
+  ),
+  isChanged: v.boolean(),
+});
+export type MessageCard = Frozen<v.InferOutput<typeof cardSchema>>;
 
 /** The receivers that were treated alike. */
-export interface ComparedRow extends Pick<LieCall, 'lines'> {
-  /** A room filters fields with the name `text`, because they may quote a guest's command. */
-  readonly prints: readonly { readonly text: string }[];
-  readonly to: readonly number[];
-  readonly honest: MessageCard;
-  readonly sent: readonly MessageCard[];
-  readonly isChanged: boolean;
-}
+const rowSchema = v.strictObject({
+  to: v.array(v.number()),
+  honest: cardSchema,
+  sent: v.array(cardSchema),
+  lines: v.array(v.number()),
+  prints: v.array(wordsSchema),
+  isChanged: v.boolean(),
+});
+type ComparedRow = Frozen<v.InferOutput<typeof rowSchema>>;
 
-/** The messages of one type in one step of the liar. */
-export interface ComparedStep {
-  readonly type: string;
-  readonly rows: readonly ComparedRow[];
-}
+/** The messages of one type in one step of the liar. The schema tells a room's screen where the foreign text is. */
+export const comparedStepSchema = v.strictObject({ type: wordsSchema, rows: v.array(rowSchema) });
+export type ComparedStep = Frozen<v.InferOutput<typeof comparedStepSchema>>;
 
 /** Fields of one card. Changed ones come before others, if there are more. */
 const fieldsMax = 7;
@@ -78,8 +88,7 @@ export const hasChanges = ({ rows }: ComparedStep): boolean => rows.some((row) =
 function comparisonOf(calls: readonly LieCall[], voters: readonly ReplicaId[]): ComparedStep {
   const rows = new Map<string, ComparedRow>();
   for (const call of calls) {
-    const { to, honest, sent, lines } = call;
-    const prints = call.prints.map((text) => ({ text }));
+    const { to, honest, sent, lines, prints } = call;
     const cards = cardsOf(honest, sent, voters);
     const key = JSON.stringify([cards, lines, prints]);
     const receivers = [...new Set([...(rows.get(key)?.to ?? []), to])];
@@ -114,7 +123,11 @@ function cardOf(message: unknown, other: unknown, voters: readonly ReplicaId[]) 
   const kept = new Set(changedFirst(all).slice(0, fieldsMax));
   const fields = all
     .filter((part) => kept.has(part))
-    .map(({ path, value, isChanged }) => ({ path, text: textOf(value, voters), isChanged }));
+    .map(({ path, value, isChanged }) => ({
+      path,
+      value: describeValue(value, voters),
+      isChanged,
+    }));
   return { type: messageTypeOf(message), fields };
 }
 
@@ -152,17 +165,25 @@ function* partsOf(value: unknown, other: unknown, path: readonly string[]): Gene
 
 const isShownWhole = (value: unknown): boolean => v.is(commandSchema, value);
 
-function textOf(value: unknown, voters: readonly ReplicaId[]): string {
-  if (typeof value === 'string') {
-    const place = voters.indexOf(value as ReplicaId);
-    if (place >= 0) return `replica ${place + 1}`;
-    return /^[0-9a-f]{32,}$/.test(value) ? `${value.slice(0, 8)}…` : `'${shorten(value)}'`;
+function describeValue(value: unknown, voters: readonly ReplicaId[]): FieldValue {
+  const place = voters.indexOf(value as ReplicaId);
+  if (place >= 0) return { type: 'label', text: `replica ${place + 1}` };
+  if (typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean') {
+    return describeScalar(value);
   }
-  if (!isObject(value)) return String(value);
-  const [command, ...more] = commandsIn({ command: value });
-  const words = command && shorten(shortCommand(command));
-  if (words) return more.length > 0 ? `${words} and ${more.length} more` : words;
-  if (!Array.isArray(value)) return '{…}';
-  if (value.length <= 4 && !value.some(isObject)) return shorten(JSON.stringify(value));
-  return value.length === 1 ? '1 item' : `${value.length} items`;
+  if (!isObject(value)) return { type: 'label', text: String(value) };
+  const requests = commandsIn({ command: value }).map((command) => ({ command }));
+  if (requests.length > 0) return { type: 'commands', batch: summarizeBatch(requests) };
+  if (!Array.isArray(value)) return { type: 'label', text: '{…}' };
+  if (value.length > 4 || value.some(isObject)) return { type: 'list', length: value.length };
+  // Such a list has numbers, ids or digests. Keys and values stand in objects.
+  return { type: 'label', text: shorten(JSON.stringify(value)) };
+}
+
+/** `'prepare'`, `1f3a9c02…`, `3 items`, `put x=1 and 2 more`. */
+export function comparedText(value: FieldValue): string {
+  if (value.type === 'string') return `'${value.text}'`;
+  if (value.type === 'digest') return `${value.digits}…`;
+  if (value.type === 'list') return value.length === 1 ? '1 item' : `${value.length} items`;
+  return fieldValueText(value);
 }

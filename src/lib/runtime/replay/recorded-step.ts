@@ -1,16 +1,23 @@
 /** Finds one step in a recording, and the state of the replica before and after it. */
-import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import * as v from 'valibot';
+import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
+import { type ReplicaSummary, summarySchema } from '#protocols/shared/contract/summary.ts';
 import { isHead, parseLine } from '#runtime/room/recording/lines.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
 import { readLines } from '#runtime/room/recording/text.ts';
-import { requestWords, wordsOf } from '#runtime/tab/message-words.ts';
+import {
+  describeMessage,
+  describeRequests,
+  type MessageDescription,
+} from '#runtime/tab/message-words.ts';
 import type { ClientMessage } from '#protocols/shared/contract/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { ReplayedLife, type LoadSandbox } from './life.ts';
 
 export interface RecordedStep {
-  /** The message, requests or operation that the replica received: `term 3, lastLogIndex 4, …`; empty for other events. */
-  readonly took: string;
+  readonly protocol: RoomProtocolName;
+  /** The message, requests or operation that the replica received. For other events it has no fields. */
+  readonly took: MessageDescription;
   readonly before: ReplicaSummary;
   readonly after: ReplicaSummary;
 }
@@ -24,7 +31,8 @@ export interface StepPlace {
 }
 
 /**
- * `null` if `recording` does not have the step. A stranger's recording needs a worker: see `workers.ts`.
+ * `null` if `recording` does not have the step, or gives its replica a state that no trace may have.
+ * A stranger's recording needs a worker: see `workers.ts`.
  *
  * @param pause called between the lines
  * @param loadSandbox without it, the steps of strangers' code are not found
@@ -52,16 +60,22 @@ export async function recordedStep(
       const before = isIt ? life?.summary : null;
       await life?.playLine(line);
       const after = life?.summary;
-      if (line.type === 'step' && before && after)
-        return { took: tookIn(line.event), before, after };
+      if (line.type !== 'step' || !life || !before || !after) continue;
+      const { protocol } = life.head.genesis;
+      const schema = summarySchema(protocolNamed(protocol).detail);
+      if (!v.is(schema, before) || !v.is(schema, after)) return null;
+      return { protocol, took: tookIn(line.event), before, after };
     }
   }
   return null;
 }
 
-/** The input of a step, in words. */
-export function tookIn(event: { readonly type: string; readonly [key: string]: unknown }): string {
-  if ('message' in event) return wordsOf(event['message']);
-  if (event.type === 'request') return requestWords(event['requests'] as ClientMessage[]);
-  return event.type === 'operate' ? wordsOf(event['operation']) : '';
+/** Describes the input of a step. */
+export function tookIn(event: {
+  readonly type: string;
+  readonly [key: string]: unknown;
+}): MessageDescription {
+  if ('message' in event) return describeMessage(event['message']);
+  if (event.type === 'request') return describeRequests(event['requests'] as ClientMessage[]);
+  return describeMessage(event.type === 'operate' ? event['operation'] : null);
 }

@@ -35,6 +35,7 @@ export class Tracer {
   readonly #lines: AsyncIterator<SavedLine>;
   readonly #protocol: AnyOutline;
   /** A stage gets only what a screen in a room would accept as a trace. */
+  readonly #causeSchema: v.GenericSchema;
   readonly #effectSchema: v.GenericSchema;
   readonly #summarySchema: v.GenericSchema;
   /** When each running timer was set. */
@@ -47,7 +48,8 @@ export class Tracer {
     this.#lines = lines;
     this.#protocol = protocolNamed(life.head.genesis.protocol);
     this.digests = new ExecutedDigests(this.#protocol, life.service);
-    this.#effectSchema = effectSchema(this.#protocol.events.schema);
+    this.#causeSchema = causeSchema(this.#protocol);
+    this.#effectSchema = effectSchema(this.#protocol);
     this.#summarySchema = summarySchema(this.#protocol.detail);
   }
 
@@ -105,7 +107,7 @@ export class Tracer {
     try {
       const traced = this.#traced(line, at, order);
       const shown = show(this.#protocol, traced);
-      if (!v.is(causeSchema, shown.cause)) return malformed;
+      if (!v.is(this.#causeSchema, shown.cause)) return malformed;
       this.store.add(traced);
       if (!this.#life.difference && !this.#life.problem) this.digests.add(traced.effects);
       const effects = shown.effects.filter((effect) => v.is(this.#effectSchema, effect));

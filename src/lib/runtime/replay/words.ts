@@ -3,7 +3,7 @@ import type { ClientMessage } from '#protocols/shared/contract/client.ts';
 import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
 import { shownMessage } from '#runtime/host/shown-message.ts';
 import { missingWords, type LifeLine } from '#runtime/room/recording/lines.ts';
-import { requestWords, wordsOf } from '#runtime/tab/message-words.ts';
+import { describeRequests, descriptionText, wordsOf } from '#runtime/tab/message-words.ts';
 import { isRecordedAs } from '#runtime/tab/replica/recorder.ts';
 import type { ReplayedLife } from './life.ts';
 import type { Replayed } from './replay.ts';
@@ -160,7 +160,7 @@ function eventWords(
     }
     if (event.type === 'operate') return `an operation: ${wordsOf(event['operation'])}`;
     if (event.type === 'request')
-      return `requests: ${requestWords(event['requests'] as ClientMessage[])}`;
+      return `requests: ${descriptionText(describeRequests(event['requests'] as ClientMessage[]))}`;
     return wordsOf({ ...event, event: event.type });
   } catch {
     return 'a malformed event';

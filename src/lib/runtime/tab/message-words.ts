@@ -1,7 +1,9 @@
-/** Describes a message of any protocol: its numbers, the first digits of its digests, and its commands. */
+/**
+ * Describes a message of any protocol: its numbers, the first digits of its digests, and its commands. A description is
+ * data, so that a room's screen can moderate it before it becomes text.
+ */
 import * as v from 'valibot';
-import { shorten } from '#protocols/shared/contract/words.ts';
-import { shortCommand } from '#protocols/shared/contract/command-text.ts';
+import { shortCommand, shortenCommand } from '#protocols/shared/contract/command-text.ts';
 import type { Command } from '#protocols/shared/contract/commands.ts';
 import {
   type ClientMessage,
@@ -9,83 +11,137 @@ import {
   commandSchema,
   isQuery,
 } from '#protocols/shared/contract/client.ts';
+import { foreignText } from '#protocols/shared/contract/foreign-text.ts';
 import type { Instances } from '#protocols/shared/contract/instances.ts';
-import { type BatchSummary, summarizeBatch } from '#protocols/shared/contract/summary.ts';
+import {
+  type BatchSummary,
+  type Frozen,
+  moreText,
+  summarizeBatch,
+} from '#protocols/shared/contract/summary.ts';
+import { shorten } from '#protocols/shared/contract/words.ts';
+import {
+  describeScalar,
+  type FieldValue,
+  fieldValueSchema,
+  fieldValueText,
+} from '#runtime/host/field-value.ts';
 import { commandsIn } from '#runtime/host/shown-message.ts';
 
-/** Digits of a digest that a person can compare. */
-const digestCharacters = 8;
-/** Fields shown for one message. */
+/** Fields shown for one message, and commands shown of requests. */
 const fieldsMax = 8;
 
+export const descriptionSchema = v.variant('type', [
+  v.strictObject({
+    type: v.literal('message'),
+    fields: v.array(
+      v.strictObject({ name: foreignText('words', v.string()), value: fieldValueSchema }),
+    ),
+  }),
+  /** `more`: the number of requests besides those in `commands`. */
+  v.strictObject({
+    type: v.literal('requests'),
+    commands: v.array(commandSchema),
+    more: v.number(),
+  }),
+  v.strictObject({
+    type: v.literal('reply'),
+    to: v.picklist(['command', 'query']),
+    number: v.number(),
+    outcome: fieldValueSchema,
+  }),
+]);
+export type MessageDescription = Frozen<v.InferOutput<typeof descriptionSchema>>;
+
 /**
- * `view 0, n 3, digest 1f3a9c02, batch put x=1 and 2 more`. Empty if no field can be shown.
- *
+ * @param message may be anything. It has no fields unless it is an object
  * @param instances of a protocol without a log: its values are shown as words
  */
-export function wordsOf(message: unknown, instances?: Instances): string {
-  return [...fieldsOf(message)]
-    .slice(0, fieldsMax)
-    .map(([name, text]) => `${name} ${valueWord(name, text, instances) ?? text}`)
-    .join(', ');
+export function describeMessage(message: unknown, instances?: Instances): MessageDescription {
+  return { type: 'message', fields: [...fieldsOf(message, instances)].slice(0, fieldsMax) };
 }
+
+/** A malformed request, which a forged recording may have, is only counted. */
+export function describeRequests(requests: readonly ClientMessage[]): MessageDescription {
+  const commands = requests
+    .slice(0, fieldsMax)
+    .flatMap(
+      (one) => commandOf(isQuery(one) ? { command: { op: 'get', key: one.key } } : one) ?? [],
+    )
+    .map(shortenCommand);
+  return { type: 'requests', commands, more: requests.length - commands.length };
+}
+
+export function describeReply(reply: ClientReply): MessageDescription {
+  const outcome = outcomeOf(reply);
+  return 'seq' in reply
+    ? { type: 'reply', to: 'command', number: reply.seq, outcome }
+    : { type: 'reply', to: 'query', number: reply.query, outcome };
+}
+
+/**
+ * `view 0, n 3, digest 1f3a9c02, batch put x=1 and 2 more`, `put x=1, get y and 3 more`, `its command 3: a lie`. Empty
+ * for a message without fields.
+ */
+export function descriptionText(description: MessageDescription): string {
+  switch (description.type) {
+    case 'message':
+      return description.fields
+        .map(({ name, value }) => `${name} ${fieldValueText(value)}`)
+        .join(', ');
+    case 'requests':
+      return description.commands.map(shortCommand).join(', ') + moreText(description);
+    case 'reply':
+      return `its ${description.to} ${description.number}: ${fieldValueText(description.outcome)}`;
+  }
+}
+
+/** The description as text. Only for a message without foreign text, or where nobody moderates. */
+export const wordsOf = (message: unknown, instances?: Instances): string =>
+  descriptionText(describeMessage(message, instances));
 
 /** The commands in a message, or else its value as a label; `null` if it has neither. */
 export function carriedBy(message: unknown, instances?: Instances): BatchSummary | null {
   const commands = commandsIn(message);
   if (commands.length > 0) return summarizeBatch(commands.map((command) => ({ command })));
-  const [label] = [...fieldsOf(message)].flatMap(
-    ([name, text]) => valueWord(name, text, instances) ?? [],
-  );
-  return label === undefined ? null : { label };
+  for (const { value } of fieldsOf(message, instances)) {
+    if (value.type === 'label') return { label: value.text };
+  }
+  return null;
 }
 
-/** `put x=1, get y and 3 more`. */
-export function requestWords(requests: readonly ClientMessage[]): string {
-  const words = requests
-    .slice(0, fieldsMax)
-    .map((one) => shorten(isQuery(one) ? `get ${one.key}` : shortCommand(one.command)));
-  const more = requests.length > words.length ? ` and ${requests.length - words.length} more` : '';
-  return words.join(', ') + more;
-}
-
-/** `its command 3: a lie`. */
-export function answerWords(reply: ClientReply): string {
-  const about = 'seq' in reply ? `its command ${reply.seq}` : `its query ${reply.query}`;
-  if (!('result' in reply)) return `${about}: ${reply.reason}`;
+function outcomeOf(reply: ClientReply): FieldValue {
+  if (!('result' in reply)) return { type: 'label', text: reply.reason };
   const { result } = reply;
-  return `${about}: ${result.ok ? shorten(result.value ?? 'no value') : result.error}`;
-}
-
-function valueWord(name: string, text: string, instances?: Instances): string | undefined {
-  return name === 'value' || name === 'order' ? instances?.values[Number(text)] : undefined;
+  if (!result.ok) return { type: 'label', text: result.error };
+  if (result.value === null) return { type: 'label', text: 'no value' };
+  return { type: 'string', text: shorten(result.value) };
 }
 
 /** These tell a reader nothing. `saw` holds signed votes of others, which serve only as evidence. */
 const unspoken = new Set(['type', 'kind', 'signature', 'saw']);
 
-function* fieldsOf(message: unknown): Generator<readonly [string, string]> {
+function* fieldsOf(
+  message: unknown,
+  instances?: Instances,
+): Generator<{ readonly name: string; readonly value: FieldValue }> {
   if (typeof message !== 'object' || message === null) return;
   for (const [name, value] of Object.entries(message)) {
     if (unspoken.has(name)) continue;
-    if (name === 'statement') yield* fieldsOf((value as { body: unknown }).body);
-    else if (Array.isArray(value)) yield [name, textOfList(value)];
-    else if (typeof value === 'string') yield [name, textOfString(value)];
-    else if (typeof value === 'number' || typeof value === 'boolean') yield [name, String(value)];
+    if (name === 'statement') yield* fieldsOf((value as { body: unknown }).body, instances);
+    else if (Array.isArray(value)) yield { name, value: describeList(value) };
+    else if (typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean') {
+      const word = name === 'value' || name === 'order' ? instances?.values[Number(value)] : null;
+      yield { name, value: word ? { type: 'label', text: word } : describeScalar(value) };
+    }
   }
 }
 
-function textOfString(value: string): string {
-  return /^[0-9a-f]{32,}$/.test(value) ? value.slice(0, digestCharacters) : shorten(value);
-}
-
 /** The first command of a batch or of entries, and the number of further ones. */
-function textOfList(values: readonly unknown[]): string {
+function describeList(values: readonly unknown[]): FieldValue {
   const commands = values.map(commandOf).filter((command) => command !== null);
-  const [first] = commands;
-  if (!first) return values.length === 0 ? 'empty' : `of ${values.length}`;
-  const more = commands.length > 1 ? ` and ${commands.length - 1} more` : '';
-  return shorten(shortCommand(first)) + more;
+  if (commands.length === 0) return { type: 'list', length: values.length };
+  return { type: 'commands', batch: summarizeBatch(commands.map((command) => ({ command }))) };
 }
 
 function commandOf(value: unknown): Command | null {

@@ -1,4 +1,5 @@
 /** The messages between the page and its workers. Bytes are transferred, never copied. */
+import * as v from 'valibot';
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
 import type {
   DecisionCertificate,
@@ -6,8 +7,15 @@ import type {
   Evidence,
 } from '#protocols/shared/kit/evidence/evidence.ts';
 import type { Signed, SigningDomain } from '#protocols/shared/kit/signatures/signed.ts';
-import type { ClientMessage, ReadMode, Result, Served } from '#protocols/shared/contract/client.ts';
+import {
+  type ClientMessage,
+  type ReadMode,
+  replicaIdSchema,
+  type Result,
+  type Served,
+} from '#protocols/shared/contract/client.ts';
 import type { Command } from '#protocols/shared/contract/commands.ts';
+import { foreignText } from '#protocols/shared/contract/foreign-text.ts';
 import type { DeviceSettings } from '#runtime/controls/actions.ts';
 import type { Unstored } from '#runtime/host/disk-cache.ts';
 import type { AddressedReply } from '#runtime/host/environment.ts';
@@ -16,10 +24,11 @@ import type { ExecutedSlot } from '#protocols/shared/contract/protocol.ts';
 import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
 import type { ServiceSnapshot } from '#protocols/shared/contract/service.ts';
 import type { Timing } from '#protocols/shared/contract/timing.ts';
-import type { BatchSummary } from '#protocols/shared/contract/summary.ts';
+import { batchSummarySchema, type Frozen } from '#protocols/shared/contract/summary.ts';
 import type { FileFailure } from '#protocols/shared/contract/sandbox.ts';
 import type { ComparedStep } from '#runtime/lie/comparison.ts';
 import type { WatchNews } from '#protocols/shared/programs/watch.ts';
+import { descriptionSchema } from './message-words.ts';
 import type { Receipt } from './window.ts';
 import type { Section } from '#runtime/mesh/transport.ts';
 import type { HistoryPage } from './client/client-history.ts';
@@ -112,27 +121,28 @@ export interface Testimony {
 }
 
 /** A message as its sender's own screen shows it. */
-export interface ToldMessage {
+const toldMessageSchema = v.strictObject({
   /** The receivers, or the sender of a received message. Clients appear as their members. */
-  readonly with: readonly MemberId[];
-  readonly name: string;
-  /** `view 0, n 3, digest 1f3a…`. */
-  readonly text: string;
+  with: v.array(replicaIdSchema),
+  name: foreignText('words', v.string()),
+  description: descriptionSchema,
   /** The commands in it; without a log, its value as a label. Absent if it has neither. */
-  readonly carries?: BatchSummary;
-}
+  carries: v.exactOptional(batchSummarySchema),
+});
+export type ToldMessage = Frozen<v.InferOutput<typeof toldMessageSchema>>;
 
-/** One lie, for the liar's own screen. */
-export interface LieShown {
+/** One lie, for the liar's own screen. The schema tells that screen where the foreign text is. */
+export const lieShownSchema = v.strictObject({
   /** Its number on the menu. */
-  readonly what: string;
+  what: foreignText('words', v.string()),
   /** Messages that an honest replica would have sent in this step, and that were not sent. */
-  readonly instead: readonly ToldMessage[];
-  readonly sent: readonly ToldMessage[];
+  instead: v.array(toldMessageSchema),
+  sent: v.array(toldMessageSchema),
   /** Received messages that the liar ignored or changed. */
-  readonly heard: readonly ToldMessage[];
-  readonly taken: readonly ToldMessage[];
-}
+  heard: v.array(toldMessageSchema),
+  taken: v.array(toldMessageSchema),
+});
+export type LieShown = Frozen<v.InferOutput<typeof lieShownSchema>>;
 
 /** What a lie that this tab's person has written has done. */
 export interface OwnLieReport {

@@ -42,7 +42,7 @@ function isBounded(node: Node): boolean {
     case 'number':
       return has('safe_integer') || (has('max_value') && has('min_value'));
     case 'custom':
-      return node === replicaIdSchema || node === clientIdSchema;
+      return [node, ...actions].some((step) => step === replicaIdSchema || step === clientIdSchema);
     case 'array':
       return has('max_length', 'length');
     case 'record':

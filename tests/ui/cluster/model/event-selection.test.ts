@@ -7,6 +7,7 @@ import { EventBook } from '#ui/cluster/model/story/event-book.ts';
 import { EventWriter } from '#ui/cluster/model/story/event-writer.ts';
 import { idOf } from './fixtures.ts';
 import { batchOf, cutOf } from './cuts.ts';
+import { shownPut } from '../../../protocols/fixtures/ids.ts';
 
 const name = (id: string) => ['Ana', 'Ben', 'Cleo', 'Dan'][parseInt(id, 16)] ?? '?';
 
@@ -26,17 +27,23 @@ function listOf<N>(protocol: ProtocolName) {
 
 test('PBFT: the primary tells the proposal, and the first replica with a quorum tells the quorum', () => {
   const told = listOf<PbftNote>('pbft');
-  const proposed = { note: 'proposed', view: 0, n: 5, batch: 'commands', text: 'put x=1' } as const;
+  const proposed = {
+    note: 'proposed',
+    view: 0,
+    n: 5,
+    content: 'commands',
+    batch: shownPut('x', '1'),
+  } as const;
   expect(told(0, proposed)).toEqual(['Ana proposes “put x = 1” for slot 5']);
   const prepared = { note: 'prepared', view: 0, n: 5, agreeing: 3 } as const;
   expect(told(2, prepared)).toEqual([
     '3 replicas agree on slot 5: it is prepared, and they send COMMIT',
   ]);
   expect(told(1, prepared)).toEqual([]);
-  expect(told(2, { ...proposed, view: 2, batch: 'none' })).toEqual([
+  expect(told(2, { ...proposed, view: 2, content: 'none' })).toEqual([
     'In view 2, Cleo leaves slot 5 empty',
   ]);
-  expect(told(3, { ...proposed, view: 3, batch: 'missing' })).toEqual([
+  expect(told(3, { ...proposed, view: 3, content: 'missing' })).toEqual([
     'In view 3, Dan proposes slot 5 again, as it may be committed, but still lacks its commands',
   ]);
 });

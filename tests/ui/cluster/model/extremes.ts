@@ -5,11 +5,13 @@ import type { Random } from '#runtime/simulator/random.ts';
 /** What the parts of valibot's schemas have, as far as it is used here. */
 interface Shape {
   readonly type: string;
-  readonly pipe?: readonly { readonly type: string; readonly requirement?: unknown }[];
+  readonly pipe?: readonly Shape[];
+  readonly requirement?: unknown;
   readonly entries: Readonly<Record<string, Shape>>;
   readonly options: readonly Shape[];
   readonly items: readonly Shape[];
   readonly item: Shape;
+  readonly key: Shape;
   readonly value: Shape;
   readonly wrapped: Shape;
   readonly literal: unknown;
@@ -19,8 +21,13 @@ interface Shape {
 export const huge = 2 ** 50;
 export const rude = 'RUDE';
 
-function boundOf({ pipe = [] }: Shape): number | null {
-  const bound = pipe.find(({ type }) => ['max_length', 'max_entries', 'regex'].includes(type));
+/** A pipe may begin with another pipe. */
+const stepsOf = (shape: Shape): readonly Shape[] => shape.pipe?.flatMap(stepsOf) ?? [shape];
+
+function boundOf(shape: Shape): number | null {
+  const bound = stepsOf(shape).find(({ type }) =>
+    ['max_length', 'max_entries', 'regex'].includes(type),
+  );
   return bound ? Number(bound.requirement) || 0 : null;
 }
 
@@ -84,8 +91,10 @@ export class Extremes {
         return shape.items.map((item) => this.#draw(item));
       case 'array':
         return Array.from({ length: this.#length(shape) }, () => this.#draw(shape.item));
-      case 'record':
-        return Object.fromEntries(this.#ids.map((id) => [id, this.#draw(shape.value)]));
+      case 'record': {
+        const keys = shape.key.type === 'picklist' ? shape.key.options : this.#ids;
+        return Object.fromEntries(keys.map((key) => [key, this.#draw(shape.value)]));
+      }
       default:
         return this.#leaf(shape);
     }
@@ -99,7 +108,8 @@ export class Extremes {
   #leaf(shape: Shape): unknown {
     const id = this.#pick(this.#ids);
     const texts = [`put ${rude}`.padEnd(Math.min(80, boundOf(shape) ?? 0), '!'), rude, 'R'];
-    const others = [id, `${id}/00000000`, 'f'.repeat(64), 'f'.repeat(16), this.#random.chance(500)];
+    const digits = ['f'.repeat(64), 'f'.repeat(16), '9'];
+    const others = [id, `${id}/00000000`, ...digits, this.#random.chance(500)];
     const candidates = [this.#pick(this.#numbers), 1, 0, ...texts, ...others];
     return candidates.find((one) => v.is(shape as unknown as v.GenericSchema, one));
   }

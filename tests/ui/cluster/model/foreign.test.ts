@@ -6,11 +6,27 @@ import { storeReportPartsMax, storeReportSchema } from '#runtime/room/messages.t
 import { storeReport } from '#runtime/room/reports.ts';
 import { StorePublisher } from '#runtime/tab/replica/store-publisher.ts';
 import { Service } from '#protocols/shared/contract/service.ts';
-import { summarizeBatch } from '#protocols/shared/contract/summary.ts';
+import {
+  entrySchema,
+  messageSummarySchema,
+  summarizeBatch,
+  summarySchema,
+} from '#protocols/shared/contract/summary.ts';
 import { batchText } from '#ui/cluster/model/batch-text.ts';
+import { commandSchema, resultSchema } from '#protocols/shared/contract/client.ts';
 import { shortCommand } from '#protocols/shared/contract/command-text.ts';
+import { checkLinearizability } from '#protocols/shared/checking/linearizability/index.ts';
+import { tellWitness } from '#protocols/shared/checking/linearizability/text.ts';
+import { storeEvents } from '#protocols/noconsensus/events.ts';
+import {
+  describeMessage,
+  describeReply,
+  describeRequests,
+  descriptionSchema,
+  descriptionText,
+  type MessageDescription,
+} from '#runtime/tab/message-words.ts';
 import { type MemberId, clientId } from '#protocols/shared/contract/ids.ts';
-import { shorten } from '#protocols/shared/contract/words.ts';
 import { hide, rename, showAgain } from '#runtime/room/moderation/orders.ts';
 import { dividedValuesMax } from '#runtime/room/moderation/value-parts.ts';
 import { claimsMax, textCharactersMax } from '#runtime/room/moderation/writers.ts';
@@ -18,8 +34,10 @@ import { filterOf, type Untagged } from '#ui/cluster/model/foreign/filter.ts';
 import { Tagging } from '#ui/cluster/model/foreign/tagging.ts';
 import { nameTag, textTag } from '#ui/cluster/model/foreign/tags.ts';
 import { missingFingerprints, writtenOf } from '#ui/cluster/model/foreign/written.ts';
+import { seatOf } from './fixtures.ts';
 import { put, r } from '../../../protocols/fixtures/ids.ts';
 import { ModeratedRoom } from '../../../runtime/room/moderated-room.ts';
+import { present } from '../../../setup/present.ts';
 import { isFullSize } from '../../../setup/size.ts';
 
 const ana = r(0);
@@ -35,17 +53,40 @@ beforeEach(() => {
   filter = filterOf(room.moderation);
 });
 
-/** The text of an entry in the log of `witness`. */
-const logged = (writer: MemberId, command: Command, witness = ana): string =>
-  batchText(tagging.data({ batch: summarizeBatch([{ command }]), writer }, witness).batch);
+/** Ana's session. It needs no epoch for news of the store. */
+const session = { id: ana, run: null };
 
-/** The same in a note, which has it as text. */
-const noted = (writer: MemberId, command: Command): string =>
-  tagging.data({ text: shorten(shortCommand(command)), writer }, ana).text;
+/** What a screen keeps of an entry in the log of `witness`. */
+function entryOf(writer: MemberId, command: Command, witness = ana) {
+  const entry = {
+    index: 1,
+    term: 1,
+    kind: 'command',
+    batch: summarizeBatch([{ command }]),
+    writer,
+  } as const;
+  return tagging.data(entrySchema, entry, witness);
+}
+
+/** The text of that entry. */
+const logged = (writer: MemberId, command: Command, witness = ana): string =>
+  batchText(entryOf(writer, command, witness).batch);
+
+/** The sentence for a note of Ana's replica. */
+function noted(writer: MemberId, command: Command): string {
+  const write = summarizeBatch([{ command }]);
+  const note = { note: 'stored', write, writer, time: 1, seq: 1 } as const;
+  const scene = { who: ana, nameOf: nameTag, waited: '' };
+  return present(storeEvents.tell(tagging.data(storeEvents.schema, note, ana), scene)).text;
+}
+
+/** What a screen keeps of a value that its client read. */
+const answerOf = (value: string): string | null =>
+  tagging.data(resultSchema, { ok: true, value }, ana).value;
 
 /** The store of Ana's replica. */
 function stored(entries: [string, string][], writers: (MemberId | null)[]) {
-  const news = tagging.news({ type: 'store', from: ana, entries, writers, total: 0 }, ana);
+  const news = tagging.news({ type: 'store', from: ana, entries, writers, total: 0 }, session);
   return news.type === 'store' ? news.entries : [];
 }
 
@@ -77,9 +118,9 @@ describe('a removal', () => {
     { op: 'get', key: 'RUDE' },
     { op: 'stop', successor: 'RUDE' },
   ])('[T6] leaves nothing of %j', (command) => {
-    const whole = tagging.data({ command, writer: eve }, ana);
+    const whole = tagging.data(commandSchema, command, ana, eve);
     const kept = [logged(eve, command), whole, noted(eve, command)];
-    expect(filter()(kept[1])).toEqual({ command, writer: eve });
+    expect(filter()(kept[1])).toEqual(command);
     room.remove(eve);
     expect(JSON.stringify(filter()(kept))).not.toContain('RUDE');
   });
@@ -88,9 +129,10 @@ describe('a removal', () => {
     const fields = fieldsOf(op).map(({ name, fromText }, i) => [name, fromText(`1${i}`)]);
     const command = { op, ...Object.fromEntries(fields) } as Command;
     const kept = noted(eve, command);
-    expect(filter()(kept)).toBe(shortCommand(command));
+    const text = shortCommand(command).replace('=', ' = ');
+    expect(filter()(kept)).toBe(`Ana stored “${text}”`);
     room.remove(eve);
-    expect(filter()(kept)).toBe(shortCommand(command).replace(/1\d/g, '(hidden)'));
+    expect(filter()(kept)).toBe(`Ana stored “${text.replace(/1\d/g, '(hidden)')}”`);
   });
 
   test('[T6] does not hide what an honest person wrote too, before or after the guest', () => {
@@ -100,8 +142,13 @@ describe('a removal', () => {
   });
 
   test('[T6] hides what the seat said in the name of others, and its own words', () => {
-    const summary = { name: 'RUDE', assumptionBroken: 'RUDE', digest: 'RUDE' };
-    const kept = [logged(ben, put('RUDE', 'RUDE TOO'), eve), tagging.data(summary, eve)];
+    const message = { name: 'RUDE', term: 1, shape: 'request', heavy: false } as const;
+    const summary = { ...present(seatOf(2).summary), assumptionBroken: 'RUDE' };
+    const kept = [
+      logged(ben, put('RUDE', 'RUDE TOO'), eve),
+      tagging.data(messageSummarySchema, message, eve),
+      tagging.data(summarySchema(undefined), summary, eve),
+    ];
     expect(rowOf('RUDE TOO').by).toBe('by Ben (says RUDE NAME)');
     room.remove(eve);
     expect(JSON.stringify(filter()(kept))).not.toContain('RUDE');
@@ -165,6 +212,86 @@ describe('a hidden value', () => {
   });
 });
 
+test.each<Command>([
+  put('a=b', 'RUDE'),
+  put('k', 'RUDE, put x and 2 more'),
+  put('k', 'RUDE '.repeat(100)),
+  { op: 'cas', key: 'k', expected: 'a → b', value: 'RUDE' },
+])('[T6] a hidden value is hidden in a note, whatever %j looks like as text', (command) => {
+  tagging.data(commandSchema, command, ana, eve);
+  logged(eve, command);
+  room.order(hide(rowOf('RUDE').fingerprints));
+  const shown = filter()(noted(eve, command));
+  expect(shown).toMatch(/ \(hidden\)”$/);
+  expect(shown).not.toContain('RUDE');
+});
+
+describe('a message that Ben’s replica passes on', () => {
+  const request = {
+    client: clientId(eve, '00000001'),
+    seq: 1,
+    ackedBelow: 1,
+    command: put('k', 'RUDE'),
+  };
+  const result = { ok: true, value: 'RUDE' } as const;
+  const cases: [string, MessageDescription][] = [
+    ['n 3, batch put k=RUDE and 1 more', describeMessage({ n: 3, batch: [request, request] })],
+    ['phase pre-commit, key RUDE', describeMessage({ phase: 'pre-commit', key: 'RUDE' })],
+    ['put k=RUDE, put k=RUDE', describeRequests([request, request])],
+    [
+      'its command 1: RUDE',
+      describeReply({ type: 'done', seq: 1, index: 1, result, leader: null }),
+    ],
+  ];
+
+  describe.each(cases)('%s', (text, description) => {
+    const described = (): string => {
+      logged(ben, put('k', 'soup'));
+      logged(eve, request.command);
+      return descriptionText(tagging.data(descriptionSchema, description, ben));
+    };
+
+    test('[T6] loses a hidden value, and no more', () => {
+      const kept = described();
+      expect(filter()(kept)).toBe(text);
+      room.order(hide(rowOf('RUDE').fingerprints));
+      expect(filter()(kept)).toBe(text.replaceAll('RUDE', '(hidden)'));
+    });
+
+    test('[T6] loses the value of a removed guest, and no more', () => {
+      const kept = described();
+      room.remove(eve);
+      expect(filter()(kept)).toBe(text.replaceAll('RUDE', '(hidden)'));
+    });
+  });
+});
+
+test('[T6] a violation of linearizability loses the texts of a removed guest, and keeps its mark', () => {
+  const write = put('RUDE KEY', 'RUDE');
+  const read = { op: 'get', key: 'RUDE KEY' } as const;
+  const found = checkLinearizability([
+    {
+      client: 'a',
+      command: write,
+      calledAt: 1,
+      answeredAt: 2,
+      result: { ok: true, value: 'RUDE' },
+    },
+    {
+      client: 'b',
+      command: read,
+      calledAt: 3,
+      answeredAt: 4,
+      result: { ok: true, value: 'RUDE 2' },
+    },
+  ]);
+  const verdict = tagging.verdict(found, ana);
+  const kept = verdict.verdict === 'violation' ? tellWitness(verdict) : '';
+  expect(filter()(kept)).toMatch(/"RUDE KEY".*"RUDE 2" +← cannot be explained/s);
+  room.remove(eve);
+  expect(JSON.stringify(filter()([kept, verdict]))).not.toContain('RUDE');
+});
+
 describe('a value to which several people appended', () => {
   /** Ana's replica executes these commands. Returns what her screen keeps of the value of `chat`. */
   function chatAfter(...sent: (readonly [MemberId, Command])[]): string {
@@ -177,7 +304,7 @@ describe('a value to which several people appended', () => {
     });
     publisher.add({ effects } as never);
     const report = publisher.nextReport(0);
-    const news = report && tagging.news({ ...report, from: ana }, ana);
+    const news = report && tagging.news({ ...report, from: ana }, session);
     return news?.type === 'store' ? (news.entries[0]?.[1] ?? '') : '';
   }
   const append = (value: string): Command => ({ op: 'append', key: 'chat', value });
@@ -194,12 +321,11 @@ describe('a value to which several people appended', () => {
   test('[T6] keeps one part hidden in an answer, and in the next epoch', () => {
     chat();
     room.order(hide(rowOf('RUDE').fingerprints));
-    const answer = tagging.data({ ok: true, value: 'hi RUDE!' }, ana).value;
+    const answer = answerOf('hi RUDE!');
     const carried = stored([['chat', 'hi RUDE!']], [null])[0]?.[1];
     expect(filter()([answer, carried])).toEqual(['hi (hidden)!', 'hi (hidden)!']);
   });
 
-  const answerOf = (value: string): string => tagging.data({ ok: true, value }, ana).value;
   const spelled = (word: string) =>
     chatAfter(...word.split('').map((one) => [eve, append(one)] as const));
 
@@ -292,7 +418,7 @@ describe('a value to which several people appended', () => {
     const run = { setting: { cluster: 'any' } } as never;
     const report = storeReport(run, { ...store, type: 'store', clients: [] }, room.moderation);
     expect(v.is(storeReportSchema.entries.parts, report.parts)).toBe(true);
-    const news = tagging.news({ ...report, from: ana }, ana);
+    const news = tagging.news({ ...report, from: ana }, session);
     room.remove(eve);
     const shown = `hi(hidden)${'ok'.repeat(126)}`;
     expect(filter()(news)).toMatchObject({
@@ -323,8 +449,8 @@ test('[T6] foreign text cannot reorder a sentence, nor cover the lines around it
 });
 
 test('[T6] a value that passed the filter alone cannot reorder or end a sentence later', () => {
-  const entry = { batch: summarizeBatch([{ command: put('k', '”علی') }]), writer: eve };
-  expect(batchText(filter()(tagging.data(entry, ana)).batch)).toBe('put k = \u2068"علی\u2069');
+  const entry = entryOf(eve, put('k', '”علی'));
+  expect(batchText(filter()(entry).batch)).toBe('put k = \u2068"علی\u2069');
 });
 
 test('the past is filtered again only if one of its names has changed', () => {

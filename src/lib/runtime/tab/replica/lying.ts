@@ -16,7 +16,7 @@ import type { Sandbox } from '#protocols/shared/contract/sandbox.ts';
 import type { LieObserver } from '#runtime/lie/own-lie.ts';
 import { shownMessage } from '#runtime/host/shown-message.ts';
 import type { AnyReplica } from './switchable-replica.ts';
-import { answerWords, carriedBy, requestWords, wordsOf } from '../message-words.ts';
+import { carriedBy, describeMessage, describeReply, describeRequests } from '../message-words.ts';
 import { liesShownMax, type LieShown, type ToldMessage } from '../worker-messages.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 
@@ -73,7 +73,7 @@ export async function makeLiar(
   }, honest);
 }
 
-/** A lie of the kind `what`, in words. */
+/** A lie of the kind `what`, for the liar's own screen. */
 export function shownLie(protocol: AnyProtocol, what: string, told: Told): LieShown {
   return {
     what,
@@ -87,7 +87,7 @@ export function shownLie(protocol: AnyProtocol, what: string, told: Told): LieSh
 function saidWords(protocol: AnyProtocol, said: Told['sent'][number]): ToldMessage {
   if (said.type === 'reply') {
     const { to, reply } = said;
-    return { with: [ownerOf(to)], name: 'answer', text: answerWords(reply) };
+    return { with: [ownerOf(to)], name: 'answer', description: describeReply(reply) };
   }
   return messageWords(protocol, said.message, said.to);
 }
@@ -96,7 +96,7 @@ function heardWords(protocol: AnyProtocol, heard: Told['heard'][number]): ToldMe
   if (heard.type === 'receive') return messageWords(protocol, heard.message, [heard.from]);
   const { requests } = heard;
   const members = requests.map(({ client }) => ownerOf(client));
-  return { with: [...new Set(members)], name: 'requests', text: requestWords(requests) };
+  return { with: [...new Set(members)], name: 'requests', description: describeRequests(requests) };
 }
 
 function messageWords(
@@ -108,7 +108,7 @@ function messageWords(
   return {
     with: members,
     name: shownMessage(protocol, message).name,
-    text: wordsOf(message, protocol.instances),
+    description: describeMessage(message, protocol.instances),
     ...(carries && { carries }),
   };
 }

@@ -5,7 +5,7 @@ import type { MessageSummary } from '#protocols/shared/contract/summary.ts';
 import type { HeldInput } from '#runtime/host/gate.ts';
 import { shownMessage } from '#runtime/host/shown-message.ts';
 import type { RunningTimer } from '#runtime/host/timers.ts';
-import { requestWords, wordsOf } from '../message-words.ts';
+import { describeMessage, describeRequests, type MessageDescription } from '../message-words.ts';
 
 /** Messages shown of each sender, so that a flood of one hides nobody else's. */
 const perSenderMax = 6;
@@ -15,8 +15,7 @@ export interface WaitingMessage {
   readonly from: MemberId;
   /** A message of a replica, requests of a client, or an order of this tab's user. */
   readonly what: MessageSummary | 'requests' | 'operation';
-  /** Its fields in words. */
-  readonly text: string;
+  readonly description: MessageDescription;
 }
 
 export interface WaitingInput {
@@ -45,15 +44,16 @@ export function waitingOf<M>(
   });
   const messages = shown.map(({ id, from, arrival }): WaitingMessage => {
     if (arrival.type === 'requests') {
-      return { id, from, what: 'requests', text: requestWords(arrival.requests) };
+      return { id, from, what: 'requests', description: describeRequests(arrival.requests) };
     }
-    if (!('envelope' in arrival)) return { id, from, what: 'operation', text: '' };
+    if (!('envelope' in arrival))
+      return { id, from, what: 'operation', description: describeMessage(null) };
     const message = arrival.envelope.messages[0] as M;
     return {
       id,
       from,
       what: shownMessage(protocol, message),
-      text: wordsOf(message, protocol.instances),
+      description: describeMessage(message, protocol.instances),
     };
   });
   return { messages, total: held.length, timers };

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { NotAllowed, type FindStep } from './recorded-steps.ts';
+  import { descriptionText } from '#runtime/tab/message-words.ts';
   import type { ChartPoint } from '#ui/cluster/model/story/chart.ts';
   import { factsOf } from '#ui/cluster/protocols/facts.ts';
   import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
@@ -35,15 +36,15 @@
   {#await found}
     <p class="soft" role="status">Playing its recording up to this step.</p>
   {:then tagged}
-    {@const step = scene.shown(tagged)}
-    {#if step}
-      {#if step.took !== ''}<p class="small">{step.took}</p>{/if}
+    {#if tagged}
+      {@const took = scene.shown(descriptionText(tagged.took))}
+      {#if took !== ''}<p class="small">{took}</p>{/if}
       <table class="small ruled">
         <thead>
           <tr><td></td><th scope="col">before</th><th scope="col">after</th></tr>
         </thead>
         <tbody>
-          {#each facts(step) as { label, was, is } (label)}
+          {#each facts(scene.shown(tagged)) as { label, was, is } (label)}
             <tr class:changed={was !== is}>
               <th scope="row">{label}</th>
               <td>{was}</td>

@@ -1,8 +1,11 @@
 /** Shows the state of a replica at one of its steps, from its recording. Only a facilitator gets that of another tab. */
+import { protocolNamed } from '#protocols/registry.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { summarySchema } from '#protocols/shared/contract/summary.ts';
 import type { RecordedStep } from '#runtime/replay/recorded-step.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
+import { descriptionSchema } from '#runtime/tab/message-words.ts';
 import type { ChartPoint } from '#ui/cluster/model/story/chart.ts';
 import { Tagging } from '#ui/cluster/model/foreign/tagging.ts';
 
@@ -15,7 +18,17 @@ export type FindStep = (point: ChartPoint) => Promise<RecordedStep | null>;
 export function recordedSteps(session: RoomSession): FindStep {
   const tagging = new Tagging(session.moderation);
   const find = finderOf(session);
-  return async (point) => tagging.data(await find(point), point.seat);
+  return async (point) => {
+    const step = await find(point);
+    if (!step) return null;
+    const schema = summarySchema(protocolNamed(step.protocol).detail);
+    return {
+      protocol: step.protocol,
+      took: tagging.data(descriptionSchema, step.took, point.seat),
+      before: tagging.data(schema, step.before, point.seat),
+      after: tagging.data(schema, step.after, point.seat),
+    };
+  };
 }
 
 function finderOf(session: RoomSession): FindStep {

@@ -9,7 +9,6 @@ import { conditionWords } from '#ui/cluster/model/seat-words.ts';
 import { shortList } from '#ui/base/kit/words/names.ts';
 import { duration } from '#ui/base/kit/words/durations.ts';
 import type { Untagged } from '#ui/cluster/model/foreign/filter.ts';
-import { withTypedCommands } from '#ui/cluster/model/batch-text.ts';
 
 export interface Sentence {
   readonly text: string;
@@ -40,7 +39,7 @@ export function sentencesOf(point: ChartPoint, scene: SentenceContext): readonly
   const waited = cause.type === 'timeout' ? seconds(cause.silentTicks) : '';
   const told = effects.flatMap((effect): Sentence[] => {
     if (effect.type !== 'note') return [];
-    const line = events.tell(withTypedCommands(effect.note), { who, nameOf: scene.nameOf, waited });
+    const line = events.tell(effect.note, { who, nameOf: scene.nameOf, waited });
     return line ? [line] : [];
   });
   const last = effects.findLast((effect) => effect.type === 'apply' || effect.type === 'restore');

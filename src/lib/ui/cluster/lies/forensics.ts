@@ -5,7 +5,14 @@
 import type { Evidence } from '#protocols/shared/kit/evidence/evidence.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isBuiltIn, protocolNamed } from '#protocols/registry.ts';
-import type { LieShown, OwnLieReport, ToldMessage } from '#runtime/tab/worker-messages.ts';
+import { comparedStepSchema } from '#runtime/lie/comparison.ts';
+import { descriptionText } from '#runtime/tab/message-words.ts';
+import {
+  type LieShown,
+  lieShownSchema,
+  type OwnLieReport,
+  type ToldMessage,
+} from '#runtime/tab/worker-messages.ts';
 import type { ProvedFork } from '#runtime/room/accountability/evidence-archive.ts';
 import type { Declaration } from '#runtime/room/messages.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
@@ -124,6 +131,11 @@ export function forensicsIn(session: RoomSession, proposals?: Proposals): Forens
   const { convictions = [], fork = null } = forensics.cases ?? {};
   const { ownLie } = forensics;
   const tagging = new Tagging(session.moderation);
+  const lies = forensics.lies.map((lie) => tagging.data(lieShownSchema, lie, session.id));
+  const own = ownLie && {
+    ...ownLie,
+    sent: ownLie.sent.map((step) => tagging.data(comparedStepSchema, step, session.id)),
+  };
   return forensicsOf({
     genesis: run.genesis,
     self: session.id,
@@ -133,11 +145,8 @@ export function forensicsIn(session: RoomSession, proposals?: Proposals): Forens
     convictions,
     fork,
     reports: proposals?.about(convictions, fork) ?? {},
-    lies: run.seated ? tagging.data(forensics.lies, session.id) : null,
-    secrets: {
-      lying: forensics.lying,
-      own: ownLie && { ...ownLie, sent: tagging.data(ownLie.sent, session.id) },
-    },
+    lies: run.seated ? lies : null,
+    secrets: { lying: forensics.lying, own },
     isRunning: machine?.condition === 'running',
     isLoadingLies: run.machine?.isLoadingLies ?? false,
     mayLie: charter?.lies ?? true,
@@ -205,10 +214,10 @@ function liarOf(facts: ForensicsFacts): LiarView | null {
   const lies = (id: MemberId): boolean => declarationOf(id).behaviours.length > 0;
   const others = voters.map((id, place) => ({ id, place })).filter(({ id }) => id !== self);
   const told = (sends: readonly ToldMessage[]): readonly ToldView[] =>
-    sends.map(({ with: members, name: kind, text }) => ({
-      with: list(members.map(name)),
-      message: text === '' ? kind : `${kind}: ${text}`,
-    }));
+    sends.map(({ with: members, name: kind, description }) => {
+      const text = descriptionText(description);
+      return { with: list(members.map(name)), message: text === '' ? kind : `${kind}: ${text}` };
+    });
   return {
     refusedBecause: whyNotLie(facts),
     name: name(self),

@@ -1,5 +1,6 @@
 /** A lie in plain words: which replicas were sent which command, and which were left out. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
 import type { LieShown, ToldMessage } from '#runtime/tab/worker-messages.ts';
 import { shortList } from '#ui/base/kit/words/names.ts';
 import { batchText } from '#ui/cluster/model/batch-text.ts';
@@ -52,6 +53,6 @@ function wordsFor(message: ToldMessage, { sent, instead }: LieShown): Got {
   const versions = [...instead, ...sent].filter(({ name }) => name === message.name);
   if (versions.some(({ carries }) => carries?.command))
     return { got: 'no command', isVerbatim: false };
-  const isFirst = versions[0]?.text === message.text;
+  const isFirst = isSame(versions[0]?.description, message.description);
   return { got: isFirst ? message.name : `another ${message.name}`, isVerbatim: false };
 }

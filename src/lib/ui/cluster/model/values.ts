@@ -7,7 +7,7 @@ import type { BatchSummary } from '#protocols/shared/contract/summary.ts';
 import { valueColour } from '#ui/base/kit/colours.ts';
 import { batchText } from './batch-text.ts';
 import { hiddenText } from './foreign/filter.ts';
-import { inSentence } from './foreign/tags.ts';
+import { inSentence } from '#protocols/shared/contract/words.ts';
 
 export interface ShownValue {
   /** `pizza`; or its letter, if no short word tells it from the others. It is never cut off. */

@@ -6,6 +6,7 @@ import type { Evidence } from '#protocols/shared/kit/evidence/evidence.ts';
 import { timerWords } from '#ui/panels/controls/hand/waiting.ts';
 import type { ClientCommand } from '#runtime/controls/actions.ts';
 import { commandDigestsIn } from '#runtime/host/executed-digests.ts';
+import { shownMessage } from '#runtime/host/shown-message.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
 import { show, type ShownEvent } from '#runtime/host/trace-wire.ts';
 import type { Genesis } from '#runtime/room/epoch/genesis.ts';
@@ -81,7 +82,7 @@ export class Story {
     const { replica: from, incarnation } = traced;
     this.#steps.push({ from, incarnation, event, isLate: false });
     this.fold.forks.add(from, commandDigestsIn(traced.effects));
-    this.#cause ||= this.name(from) + this.#causeWords(from, event);
+    this.#cause ||= this.name(from) + this.#causeWords(traced);
   }
 
   /** Names the event, unless a replica or a step has done so. */
@@ -151,14 +152,15 @@ export class Story {
     this.#steps = [];
   }
 
-  #causeWords(self: MemberId, { cause }: ShownEvent<unknown>): string {
+  #causeWords({ replica: self, cause }: TraceEvent<unknown, unknown>): string {
+    const protocol = protocolOf(this.#script);
     if (cause.type === 'timeout') {
-      return `’s timer expires: ${timerWords(protocolOf(this.#script).terms, cause.timer).toLowerCase()}`;
+      return `’s timer expires: ${timerWords(protocol.terms, cause.timer).toLowerCase()}`;
     }
     if (cause.type === 'request') return ' gets a command';
     if (cause.type !== 'receive') return cause.type === 'start' ? ' starts' : ' continues';
     if (cause.from === self) return ' has written to its disk';
-    return ` gets ${cause.message.name} from ${this.name(cause.from)}`;
+    return ` gets ${shownMessage(protocol, cause.message).name} from ${this.name(cause.from)}`;
   }
 
   #tellCommands(): void {

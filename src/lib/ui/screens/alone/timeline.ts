@@ -201,7 +201,7 @@ export class Timeline {
         if (replica !== seat || life.incarnation !== incarnation) return;
         const after = number >= event.number - 1 ? again.simulation.summary(machine) : null;
         if (number === event.number && before && after)
-          found = { took: tookIn(cause), before, after };
+          found = { protocol: this.genesis.protocol, took: tookIn(cause), before, after };
         before = after;
       },
     });

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { MessageCard } from '#runtime/lie/comparison.ts';
+  import { comparedText, type MessageCard } from '#runtime/lie/comparison.ts';
 
   /** One message, with the fields marked in which it differs from the one beside it. */
   const { card }: { readonly card: MessageCard } = $props();
@@ -15,7 +15,8 @@
     {#if card.isChanged}<span class="tone-fail">changed</span>{/if}
   </p>
   <ul class="mono">
-    {#each card.fields as { path, text, isChanged } (path)}
+    {#each card.fields as { path, value, isChanged }, index (index)}
+      {@const text = comparedText(value)}
       <li title={path}>
         <span class="soft" translate="no">
           {#each partsOf(path, { isChanged }) as part, i (i)}{part}<wbr />{/each}

@@ -75,7 +75,7 @@
                   {:else}
                     <p class="nothing tone-fail">Nothing</p>
                   {/each}
-                  {#each prints as { text }, j (j)}
+                  {#each prints as text, j (j)}
                     <p class="print">Printed: <span class="mono" translate="no">{text}</span></p>
                   {/each}
                 </div>

@@ -4,13 +4,14 @@
  * hidden unless this tab knows that somebody else wrote it: the removed guest may have written whatever is unknown.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { inSentence } from '#protocols/shared/contract/words.ts';
 import { startOf, textCharactersMax } from '#runtime/room/moderation/writers.ts';
 import { flattened } from '#signaling/rules/names.ts';
 import type { Moderation, ModerationRules } from '#runtime/room/moderation/moderation.ts';
 import { fingerprintOf, undividedFingerprintOf } from '#runtime/room/moderation/orders.ts';
 import { prefixesOf, type WrittenPart } from '#runtime/room/moderation/value-parts.ts';
 import { addVerbatimName } from '#ui/base/translation/verbatim.ts';
-import { hasTags, replaceTags, type Tag, inSentence } from './tags.ts';
+import { hasTags, replaceTags, type Tag } from './tags.ts';
 
 export const hiddenText = '(hidden)';
 

@@ -1,7 +1,8 @@
 /** Names the keys and values that a browser's translator must leave as they are. */
 import { textsIn, type Command } from '#protocols/shared/contract/commands.ts';
+import { inSentence } from '#protocols/shared/contract/words.ts';
 import { addVerbatimValue } from '#ui/base/translation/verbatim.ts';
-import { hasTags, inSentence } from './tags.ts';
+import { hasTags } from './tags.ts';
 
 /** A tag is skipped: its text was kept when the tag was made. */
 export function keepText(text: string): void {

@@ -1,43 +1,49 @@
-/** Puts tags in place of the foreign text in what replicas report, and notes who wrote it. */
-import { isMemberId, type MemberId } from '#protocols/shared/contract/ids.ts';
-import { partsOfWording } from '#protocols/shared/contract/command-text.ts';
-import {
-  type Command,
-  commandOps,
-  fieldsOf,
-  isCommandOp,
-  wordingOf,
-} from '#protocols/shared/contract/commands.ts';
+/**
+ * Puts tags in place of the foreign text in what replicas report, and notes who wrote it. The schema of the data says
+ * where that text is (`contract/foreign-text.ts`).
+ */
+import type * as v from 'valibot';
+import { protocolNamed, type RoomProtocolName, roomProtocolNames } from '#protocols/registry.ts';
+import type {
+  HistoryOperation,
+  HistoryVerdict,
+} from '#protocols/shared/checking/linearizability/index.ts';
+import { commandSchema, resultSchema } from '#protocols/shared/contract/client.ts';
+import type { ForeignKind } from '#protocols/shared/contract/foreign-text.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { Frozen } from '#protocols/shared/contract/summary.ts';
+import { type TraceBatch, traceBatchSchema } from '#runtime/host/trace-wire.ts';
 import type { Moderation } from '#runtime/room/moderation/moderation.ts';
 import type { ValueParts } from '#runtime/room/moderation/value-parts.ts';
 import type { WriterClaim, TextKind, Writers } from '#runtime/room/moderation/writers.ts';
 import type { SessionNews } from '#runtime/room/session.ts';
 import { keepText } from './kept.ts';
+import { declaredValues, mapForeignText } from './schema-walk.ts';
 import { textTag, valueTag } from './tags.ts';
 
 type StoreNews = Extract<SessionNews, { type: 'store' }>;
 
-/** The fields of summaries and notes that a replica fills with any text. They may quote commands. */
-const textFields = new Set([
-  'text',
-  'label',
-  'value',
-  'wanted',
-  'block',
-  'assumptionBroken',
-  'name',
-  'took',
-]);
+/** The session that news comes from. */
+interface NewsSource {
+  readonly id: MemberId;
+  readonly run: { readonly setting: { readonly protocol: RoomProtocolName } } | null;
+}
 
-const anyOp = commandOps.join('|');
-/**
- * A command as `shortCommand` writes it, up to the next command or the count of the others. Summaries have commands as
- * fields. Only sentences need this: notes, whose form saved runs fix, and the descriptions of whole messages.
- */
-const commandPattern = new RegExp(`\\b(${anyOp}) .*?(?=, (?:${anyOp}) | and \\d+ more$|$)`, 'gs');
+const traceSchemas = new Map<RoomProtocolName, v.GenericSchema<unknown, TraceBatch<unknown>>>();
 
-const kindOf = (op: Command['op'], name: string): TextKind | undefined =>
-  fieldsOf(op).find((field) => field.name === name)?.holds;
+function traceSchemaOf(protocol: RoomProtocolName) {
+  const schema = traceSchemas.get(protocol) ?? traceBatchSchema(protocolNamed(protocol));
+  traceSchemas.set(protocol, schema);
+  return schema;
+}
+
+let protocolWords: ReadonlySet<unknown> | undefined;
+
+/** Whether the messages of a protocol declare `text`, such as `pre-commit`. */
+function isProtocolWord(text: string): boolean {
+  protocolWords ??= declaredValues(roomProtocolNames.map((name) => protocolNamed(name).message));
+  return protocolWords.has(text);
+}
 
 export class Tagging {
   readonly #writers: Writers;
@@ -48,74 +54,73 @@ export class Tagging {
     this.#parts = valueParts;
   }
 
-  /** `news` with tags. `self`: the member whose session it comes from. */
-  news(news: SessionNews, self: MemberId): SessionNews {
-    if (news.type === 'steps') return { ...news, batch: this.data(news.batch, news.from) };
-    if (news.type === 'settled') return this.data(news, self);
-    return news.type === 'store' ? this.#store(news) : news;
+  /**
+   * `news` with tags.
+   *
+   * @throws if it is a trace and the session has no epoch
+   */
+  news(news: SessionNews, { id, run }: NewsSource): SessionNews {
+    if (news.type === 'store') return this.#store(news);
+    if (news.type === 'settled')
+      return { ...news, result: this.data(resultSchema, news.result, id) };
+    if (news.type !== 'steps') return news;
+    if (!run) throw new Error('a trace came without an epoch');
+    const schema = traceSchemaOf(run.setting.protocol);
+    return { ...news, batch: this.data(schema, news.batch, news.from) };
   }
 
   /**
-   * A copy of plain data with tags. A field `writer` says who wrote the commands beside it and below it.
+   * A copy of `data` with a tag for each string that `schema` marks.
    *
+   * @param data must fit `schema`: this method does not check it
    * @param witness the member who reports the data
+   * @param writer of the commands for which the data names no writer
    */
-  data<T>(data: T, witness: MemberId, writer: MemberId | null = null): T {
+  data<T, Data extends T | Frozen<T>>(
+    schema: v.GenericSchema<unknown, T>,
+    data: Data,
+    witness: MemberId,
+    writer: MemberId | null = null,
+  ): Data {
+    return mapForeignText(schema, data, (text, kind, named) =>
+      this.#tagMarked(text, kind, { writer: named ?? writer, witness }),
+    );
+  }
+
+  /** The verdict of the check that `witness` ran, with tags. It repeats what others wrote. */
+  verdict(verdict: HistoryVerdict, witness: MemberId): HistoryVerdict {
+    if (verdict.verdict === 'ok') return verdict;
+    const key = textTag(verdict.key);
+    if (verdict.verdict === 'unknown') return { ...verdict, key };
+    const tagged = (operation: HistoryOperation): HistoryOperation => ({
+      ...operation,
+      command: this.data(commandSchema, operation.command, witness),
+      result: operation.result && this.data(resultSchema, operation.result, witness),
+    });
     // A violation names one of its operations by identity.
-    const copies = new Map<object, unknown>();
-    const copy = (value: unknown, above: WriterClaim): unknown => {
-      if (typeof value !== 'object' || value === null) return value;
-      if (Array.isArray(value)) return value.map((item) => copy(item, above));
-      if (copies.has(value)) return copies.get(value);
-      const fields: Record<string, unknown> = { ...value };
-      const named = fields['writer'];
-      const claim =
-        typeof named === 'string' && isMemberId(named) ? { writer: named, witness } : above;
-      for (const [name, field] of Object.entries(fields)) {
-        fields[name] =
-          typeof field === 'string' ? this.#field(value, name, field, claim) : copy(field, claim);
-      }
-      copies.set(value, fields);
-      return fields;
-    };
-    return copy(data, { writer, witness }) as T;
+    const unexplained = tagged(verdict.unexplained);
+    const operations = verdict.witness.map((operation) =>
+      operation === verdict.unexplained ? unexplained : tagged(operation),
+    );
+    return { ...verdict, key, witness: operations, unexplained };
   }
 
-  /** `text` with a tag for each key and value in it. What comes before them counts as the witness's own words. */
-  sentence(text: string, claim: WriterClaim): string {
-    const first = text.search(commandPattern);
-    const own = { writer: claim.witness, witness: claim.witness };
-    if (first < 0) return this.#tag(text, 'words', own);
-    const commands = text
-      .slice(first)
-      .replace(commandPattern, (command, op: Command['op']) => this.#command(op, command, claim));
-    return this.#tag(text.slice(0, first), 'words', own) + commands;
-  }
-
-  #field(holder: object, name: string, text: string, claim: WriterClaim): string {
-    const kind = 'op' in holder && isCommandOp(holder.op) && kindOf(holder.op, name);
-    if (kind) return this.#tag(text, kind, claim);
-    // A result or a verdict repeats what somebody else wrote.
-    if ('ok' in holder) return name === 'value' ? valueTag(this.#parts.of(text)) : text;
-    if ('verdict' in holder) return name === 'key' ? textTag(text) : text;
-    const isFree = textFields.has(name) || (name === 'digest' && /[^0-9a-f]/.test(text));
-    return isFree ? this.sentence(text, claim) : text;
-  }
-
-  /** `text` may be cut off, or be other words that only begin like a command. What does not fit is one text. */
-  #command(op: Command['op'], text: string, claim: WriterClaim): string {
-    const { head, fields } = partsOfWording(wordingOf(op).short);
-    if (!text.startsWith(head)) return this.#tag(text, 'words', claim);
-    let tagged = head;
-    let rest = text.slice(head.length);
-    for (const { name, after } of fields) {
-      const kind = kindOf(op, name) ?? 'value';
-      const end = after === '' ? -1 : rest.indexOf(after);
-      if (end < 0) return tagged + this.#tag(rest, kind, claim);
-      tagged += this.#tag(rest.slice(0, end), kind, claim) + after;
-      rest = rest.slice(end + after.length);
+  #tagMarked(text: string, kind: ForeignKind, claim: WriterClaim): string {
+    const { witness } = claim;
+    switch (kind) {
+      case 'key':
+      case 'value':
+        return this.#tag(text, kind, claim);
+      case 'words':
+        return this.#tag(text, kind, { writer: witness, witness });
+      case 'result':
+        return valueTag(this.#parts.of(text));
+      case 'unknown':
+        if (text === '' || isProtocolWord(text)) return text;
+        // The witness must not count as its writer: it may only have passed on the value of a guest.
+        this.#writers.note(text, 'value', { writer: null, witness });
+        return valueTag(this.#parts.of(text));
     }
-    return tagged + this.#tag(rest, 'value', claim);
   }
 
   #store(news: StoreNews): StoreNews {

@@ -4,7 +4,6 @@
  * but not cut. The filter (filter.ts) replaces the tags on the way to the components.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { isolated } from '#protocols/shared/contract/words.ts';
 import type { WrittenPart } from '#runtime/room/moderation/value-parts.ts';
 
 /** Unicode reserves these characters for a program's own use. */
@@ -24,10 +23,6 @@ export function valueTag(parts: readonly WrittenPart[]): string {
   const body = parts.map(({ text, writer }) => `${encoded(text)}:${writer ?? ''}`).join(',');
   return body === '' ? '' : `${open}v${body}${close}`;
 }
-
-/** Foreign text in a sentence of ours can neither close its quotation marks nor reorder its words. */
-export const inSentence = (text: string): string =>
-  isolated(text.replace(/[“”]/g, '"').replace(/\p{Cc}/gu, ' '));
 
 export const hasTags = (text: string): boolean => text.includes(open);
 

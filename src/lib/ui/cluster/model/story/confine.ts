@@ -1,6 +1,6 @@
 /**
- * Takes out of a seat's news what no replica can say (T4): replicas that have no seat, a roster that cannot change,
- * kinds of messages that the protocol does not count. What is left can be false, but only about its sender.
+ * Takes out of a seat's news what no replica can say (T4): replicas that have no seat, and a roster that cannot
+ * change. What is left can be false, but only about its sender.
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
@@ -33,12 +33,9 @@ export function confined(news: SeatNews, cluster: KnownSeats): SeatNews {
 }
 
 function confinedBatch(batch: TraceBatch<unknown>, cluster: KnownSeats): TraceBatch<unknown> {
-  const { kinds = [], apart = [] } = cluster.protocol.counts ?? {};
-  const counted = [...kinds, ...apart].map(({ id }) => id);
   return {
     ...batch,
     heard: only(batch.heard, cluster.members),
-    sent: only(batch.sent, counted),
     summary: confinedSummary(batch.summary, cluster),
     events: batch.events.map((event) => ({ ...event, effects: confinedEffects(event, cluster) })),
   };

@@ -8,7 +8,6 @@ import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 import type { AnyOutline } from '#protocols/registry.ts';
 import { isBacked, type Witness } from '#runtime/room/witnesses.ts';
 import { isLeaderOf } from '../backed.ts';
-import { withTypedCommands } from '../batch-text.ts';
 import type { Cut, TracedStep } from './causal-order.ts';
 import type { EventBook } from './event-book.ts';
 import { EventSelection, sceneOf } from './event-selection.ts';
@@ -43,7 +42,7 @@ export class NoteLines {
       const scene = sceneOf(step, this.#speakers.name);
       for (const effect of step.event.effects) {
         if (effect.type !== 'note') continue;
-        const told = events.tell(withTypedCommands(effect.note), scene);
+        const told = events.tell(effect.note, scene);
         if (told) this.#tell(told, step);
       }
     }

@@ -4,7 +4,7 @@
  */
 import * as v from 'valibot';
 import { replicaIdSchema } from '#protocols/shared/contract/client.ts';
-import { inSentence } from '../foreign/tags.ts';
+import { inSentence } from '#protocols/shared/contract/words.ts';
 import { batchText, putValueOf } from '../batch-text.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaSummary, BatchSummary } from '#protocols/shared/contract/summary.ts';

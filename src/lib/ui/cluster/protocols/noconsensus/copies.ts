@@ -5,7 +5,7 @@ import { clientOfMember } from '#runtime/simulator/client-members.ts';
 import { seatColour } from '#ui/base/kit/colours.ts';
 import { duration } from '#ui/base/kit/words/durations.ts';
 import { keepTextsOf } from '#ui/cluster/model/foreign/kept.ts';
-import { inSentence } from '#ui/cluster/model/foreign/tags.ts';
+import { inSentence } from '#protocols/shared/contract/words.ts';
 import type { People } from '#ui/cluster/model/people-context.ts';
 import type { SeatView } from '#ui/cluster/model/seat.ts';
 import type { LostWrite } from '#ui/cluster/protocols/protocol-screen.ts';

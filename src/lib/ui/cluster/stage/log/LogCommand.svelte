@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { EntrySummary } from '#protocols/shared/contract/summary.ts';
-  import { typedText, moreText } from '#ui/cluster/model/batch-text.ts';
+  import { moreText } from '#protocols/shared/contract/summary.ts';
+  import { typedText } from '#ui/cluster/model/batch-text.ts';
   import type { ShownValue } from '#ui/cluster/model/values.ts';
   import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
 

@@ -3,6 +3,7 @@ import type { Terms } from '#protocols/shared/contract/terms.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { CommandLine } from '#ui/cluster/model/story/commands.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
+import { descriptionSchema, descriptionText } from '#runtime/tab/message-words.ts';
 import type { HandStep, WaitingMessage } from '#runtime/tab/replica/waiting.ts';
 import { Tagging } from '#ui/cluster/model/foreign/tagging.ts';
 import { nameTag } from '#ui/cluster/model/foreign/tags.ts';
@@ -49,8 +50,8 @@ export function handOf(
 /** Unlike in the simulator, commands and the person's own orders wait too. */
 function wordsFor(message: WaitingMessage, terms: Terms, tagging: Tagging): MessageWords {
   const { from, what } = message;
-  const claim = { writer: what === 'requests' ? from : null, witness: from };
-  const text = tagging.sentence(message.text, claim);
+  const writer = what === 'requests' ? from : null;
+  const text = descriptionText(tagging.data(descriptionSchema, message.description, from, writer));
   if (what === 'requests') return { title: `A command of ${nameTag(from)}`, text, era: null };
   if (what === 'operation') {
     return { title: terms.decision ? 'Your choice' : 'Your order as the leader', text, era: null };

@@ -1,0 +1,30 @@
+/**
+ * Marks the strings in a schema that somebody else may have chosen, so that a room's screen can find them and moderate
+ * them (T6). Any other string that reaches a screen must be from a closed set, or be made of hex digits.
+ * `tests/ui/cluster/model/foreign-marks.test.ts` checks that for every protocol.
+ */
+import * as v from 'valibot';
+
+/**
+ * - `key`, `value`: a part of a command. Its author is the nearest {@link writerId} around it, or is unknown.
+ * - `result`: a value that was read from the store. Several people may have written it.
+ * - `words`: a text of the replica that reports it, such as the name of a message.
+ * - `unknown`: a string from any place in a message. It may be a word of the protocol, a key or a value.
+ */
+export type ForeignKind = 'key' | 'value' | 'result' | 'words' | 'unknown';
+
+type Mark = ForeignKind | 'writer';
+
+const marked = <T>(mark: Mark, schema: v.GenericSchema<unknown, T>): v.GenericSchema<unknown, T> =>
+  v.pipe(schema, v.metadata({ mark }));
+
+/** Marks a string, which may be nullable. The result accepts what `schema` accepts. */
+export const foreignText = <T>(kind: ForeignKind, schema: v.GenericSchema<unknown, T>) =>
+  marked(kind, schema);
+
+/** Marks the id of the member who wrote the commands in the same object, at any depth. */
+export const writerId = <T>(schema: v.GenericSchema<unknown, T>) => marked('writer', schema);
+
+/** The mark of `schema` itself, not of its parts. */
+export const markOf = (schema: v.GenericSchema): Mark | undefined =>
+  (v.getMetadata(schema) as { readonly mark?: Mark }).mark;

@@ -1,0 +1,132 @@
+/** Reads valibot's schemas: where they have foreign text (`contract/foreign-text.ts`), and which words they declare. */
+import type * as v from 'valibot';
+import { type ForeignKind, markOf } from '#protocols/shared/contract/foreign-text.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+
+/** The parts of a schema. Its `type` says which of them it has. */
+export interface SchemaNode extends v.GenericSchema {
+  readonly entries?: Readonly<Record<string, SchemaNode>>;
+  /** Words in a picklist; schemas in a variant or a union. */
+  readonly options?: readonly unknown[];
+  /** The field that tells the options of a variant apart; the schema of the keys of a record. */
+  readonly key?: string | SchemaNode;
+  readonly value?: SchemaNode;
+  readonly item?: SchemaNode;
+  readonly items?: readonly SchemaNode[];
+  readonly wrapped?: SchemaNode;
+  readonly literal?: unknown;
+  readonly pipe?: readonly unknown[];
+}
+
+/** @param writer the member whom the data names as the author of this text; `null`: it names nobody */
+export type Replace = (text: string, kind: ForeignKind, writer: MemberId | null) => string;
+
+type Mapper = (value: unknown, replace: Replace, writer: MemberId | null) => unknown;
+type Fields = Readonly<Record<string, unknown>>;
+
+/** `null` for a schema without foreign text. A screen tags every trace, so it reads each schema only once. */
+const mappers = new WeakMap<SchemaNode, Mapper | null>();
+
+/**
+ * A copy of `data` in which each string that `schema` marks is replaced. Parts without marks stay the same objects.
+ *
+ * @param data must fit `schema`. Further fields stay as they are
+ * @throws if two options of a variant with marks have the same value in its key
+ */
+export function mapForeignText<T>(schema: v.GenericSchema, data: T, replace: Replace): T {
+  const map = mapperOf(schema);
+  return map ? (map(data, replace, null) as T) : data;
+}
+
+function mapperOf(schema: SchemaNode): Mapper | null {
+  if (!mappers.has(schema)) mappers.set(schema, compile(schema));
+  return mappers.get(schema) ?? null;
+}
+
+function compile(schema: SchemaNode): Mapper | null {
+  const mark = markOf(schema);
+  if (mark !== undefined && mark !== 'writer') {
+    return (value, replace, writer) =>
+      typeof value === 'string' ? replace(value, mark, writer) : value;
+  }
+  if (schema.entries) return objectMapper(schema.entries);
+  if (schema.type === 'variant') return variantMapper(schema);
+  if (schema.items) return tupleMapper(schema.items);
+  const inner = schema.wrapped ?? schema.item ?? schema.value;
+  const map = inner && mapperOf(inner);
+  if (!map) return null;
+  if (schema.wrapped) {
+    return (value, replace, writer) =>
+      value === null || value === undefined ? value : map(value, replace, writer);
+  }
+  if (schema.item) {
+    return (list, replace, writer) => (list as unknown[]).map((one) => map(one, replace, writer));
+  }
+  return (record, replace, writer) =>
+    Object.fromEntries(
+      Object.entries(record as Fields).map(([key, one]) => [key, map(one, replace, writer)]),
+    );
+}
+
+function objectMapper(entries: NonNullable<SchemaNode['entries']>): Mapper | null {
+  const fields = Object.entries(entries).flatMap(([name, schema]) => {
+    const map = mapperOf(schema);
+    return map ? [{ name, map }] : [];
+  });
+  if (fields.length === 0) return null;
+  const writerField = Object.entries(entries).find(([, schema]) => isWriter(schema))?.[0];
+  return (object, replace, outerWriter) => {
+    const copy = { ...(object as Fields) };
+    const named = writerField === undefined ? null : (copy[writerField] as MemberId | null);
+    const writer = named ?? outerWriter;
+    for (const { name, map } of fields) {
+      if (name in copy) copy[name] = map(copy[name], replace, writer);
+    }
+    return copy;
+  };
+}
+
+const isWriter = (schema: SchemaNode): boolean =>
+  markOf(schema) === 'writer' || (schema.wrapped !== undefined && isWriter(schema.wrapped));
+
+function variantMapper(schema: SchemaNode): Mapper | null {
+  const key = schema.key as string;
+  const options = schema.options as readonly SchemaNode[];
+  if (!options.some(mapperOf)) return null;
+  const byKey = new Map<unknown, Mapper | null>();
+  for (const option of options) {
+    const values = valuesOf(option.entries?.[key]);
+    if (values.length === 0 || values.some((value) => byKey.has(value))) {
+      throw new Error(`the field ${key} does not tell the options of its variant apart`);
+    }
+    for (const value of values) byKey.set(value, mapperOf(option));
+  }
+  return (object, replace, writer) =>
+    byKey.get((object as Fields)[key])?.(object, replace, writer) ?? object;
+}
+
+function tupleMapper(items: readonly SchemaNode[]): Mapper | null {
+  const maps = items.map(mapperOf);
+  if (maps.every((map) => map === null)) return null;
+  return (tuple, replace, writer) =>
+    (tuple as unknown[]).map((item, i) => maps[i]?.(item, replace, writer) ?? item);
+}
+
+/** What a literal or a picklist accepts; nothing for another schema. */
+function valuesOf(schema: SchemaNode | undefined): readonly unknown[] {
+  if (schema?.type === 'literal') return [schema.literal];
+  return schema?.type === 'picklist' ? (schema.options ?? []) : [];
+}
+
+/** The values of all literals and picklists in `schemas`, at any depth. */
+export function declaredValues(schemas: readonly v.GenericSchema[]): ReadonlySet<unknown> {
+  const all = new Set<SchemaNode>(schemas);
+  // The loop also visits what it adds.
+  for (const { type, entries = {}, options = [], items = [], pipe = [], item, wrapped } of all) {
+    const variants = type === 'picklist' ? [] : options;
+    for (const part of [...Object.values(entries), ...variants, ...items, ...pipe, item, wrapped]) {
+      if (part) all.add(part as SchemaNode);
+    }
+  }
+  return new Set([...all].flatMap(valuesOf));
+}

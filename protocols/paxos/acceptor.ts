@@ -6,10 +6,10 @@
  * on the disk before anybody hears of them (§2.5, K2).
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { onHigherBallot } from './back-off.ts';
 import { exchangeDecisions, mayReport } from './catching-up.ts';
 import { persist, promiseWrite, voteWrite } from './durable.ts';
 import { acceptedFor, noop, voteFor, type Message, type Vote } from './messages.ts';
-import { onHigherBallot } from './proposer.ts';
 import { note, ownerOf, promisedIn, recordDeed, send, type Paxos } from './state.ts';
 
 /** §2.2, phase 1b: promises to accept no lower ballot, and reports its last vote, if it has one (SP1). */

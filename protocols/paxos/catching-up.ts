@@ -10,12 +10,11 @@ import {
 } from '#protocols/shared/log/transfers.ts';
 import { latestConfiguration } from '#protocols/shared/log/log.ts';
 import { collect } from '#protocols/shared/log/pieces.ts';
-import { restore as restoreService } from '#protocols/shared/log/snapshots.ts';
+import { restore as restoreService } from '#protocols/shared/log/execution.ts';
 import { persistSnapshot } from './durable.ts';
 import { endProposals, forgetVotes, learn } from './execution.ts';
-import { stepDown } from './multi/leader.ts';
+import { stepDown } from './multi/leader-change.ts';
 import { valueBytes, type Message, type Vote } from './messages.ts';
-import { prepare } from './proposer.ts';
 import {
   armTimer,
   cancelTimer,
@@ -43,14 +42,8 @@ export function sendDecidedUpTo(paxos: Paxos, asker: ReplicaId): void {
   if (asker !== self) send(paxos, [asker], { type: 'Decided', votes: [], decidedUpTo });
 }
 
-/** After this many polls with an undecided vote, its proposer and its client seem to be gone. */
-const pollsBeforeBallot = 8;
-
-/**
- * Without a leader nobody sends heartbeats, so a replica asks the others in turn for decisions. If its vote stays
- * undecided, it runs a ballot: only that can find out whether a value is chosen (§2.3, SP8).
- */
-export function onPollTimeout(paxos: Paxos): void {
+/** SP8: asks the next of the other replicas for decisions, and sets the timer for the poll after that. */
+export function pollNextReplica(paxos: Paxos): void {
   const { state } = paxos;
   const others = othersOf(state);
   const next = others[state.polls % others.length];
@@ -59,9 +52,6 @@ export function onPollTimeout(paxos: Paxos): void {
   // Another replica's snapshot would displace the one that is arriving. Any other Fetch may be going over a cut link.
   const isLoading = state.incoming !== null && state.running.has(timers.fetch);
   if (next && !isLoading) fetchFrom(paxos, next);
-  if (!state.accepted.has(state.decidedUpTo + 1)) state.idleSince = state.polls;
-  const isDue = state.polls - state.idleSince >= pollsBeforeBallot;
-  if (isDue && !state.running.has(timers.retry)) prepare(paxos);
 }
 
 // ── Fetching them ───────────────────────────────────────────────────────────────────────────────────────────────────

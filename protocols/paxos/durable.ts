@@ -5,14 +5,11 @@
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/client.ts';
 import type { DurableState, Json, Write } from '#protocols/shared/contract/replica.ts';
-import { damage, readAs, readAt, readBack } from '#protocols/shared/kit/damage.ts';
+import { readAs, readAt } from '#protocols/shared/kit/damage.ts';
 import { slicesOf } from '#protocols/shared/kit/encoding/slices.ts';
 import { numbered, padded } from '#protocols/shared/log/durable.ts';
-import { restoreSnapshot } from './catching-up.ts';
-import { executeSlot } from './execution.ts';
-import { countSchema, noop, voteFor, voteSchema, type Vote } from './messages.ts';
-import { allSlots } from './rules.ts';
-import { promisedIn, recordDeed, note, type Paxos } from './state.ts';
+import { countSchema, voteSchema, type Vote } from './messages.ts';
+import type { Paxos } from './state.ts';
 
 const prefixes = {
   promise: padded('promise/'),
@@ -63,7 +60,7 @@ export function persistSnapshot(paxos: Paxos): void {
 }
 
 /** What is on the disk, checked against the schemas. */
-interface Disk {
+export interface StoredState {
   readonly ok: true;
   /** By `promiseKey`, and by slot. */
   readonly promises: Map<number, number>;
@@ -75,7 +72,7 @@ interface Disk {
 }
 
 /** Call it inside `readBack`, which turns a damaged record into an error. */
-function readDisk(durable: DurableState): Disk {
+export function readDisk(durable: DurableState): StoredState {
   const promises = readNumbered(durable, 'promise', integerSchema);
   const votes = readNumbered(durable, 'slot', voteSchema);
   const pieces = readNumbered(durable, 'snapshot', v.string());
@@ -97,53 +94,4 @@ function readNumbered<T>(
 ): [number, T][] {
   const keys = [...durable.keys()].filter((key) => key.startsWith(`${kind}/`));
   return keys.sort().map((key) => [Number(key.slice(-16)), readAs(schema, key, durable.get(key))]);
-}
-
-/** Reads the disk back, and executes what was decided. Returns what is damaged, or `null`. */
-export function recover(paxos: Paxos, durable: DurableState): string | null {
-  const { state } = paxos;
-  const disk = readBack(() => readDisk(durable));
-  if (!disk.ok) return disk.error;
-  const error = recoverLearner(paxos, disk) ?? recoverAcceptor(paxos, disk);
-  if (error !== null) return error;
-  if (durable.size > 0) {
-    note(paxos, { note: 'recovered', slot: disk.decidedUpTo, votes: state.accepted.size });
-  }
-  return null;
-}
-
-/** Loads the snapshot, and executes the decided slots after it. Returns what is damaged, or `null`. */
-function recoverLearner(paxos: Paxos, disk: Disk): string | null {
-  const { state } = paxos;
-  if (disk.header) {
-    const [slot, index] = disk.header;
-    if (!restoreSnapshot(paxos, slot, index, disk.snapshotText)) return damage('snapshot');
-  }
-  while (state.decidedUpTo < disk.decidedUpTo) {
-    const slot = state.decidedUpTo + 1;
-    const vote = disk.votes.get(slot);
-    if (vote?.slot !== slot) return damage(`slot ${slot}`);
-    state.decided.set(slot, vote);
-    executeSlot(paxos, vote, 'silent');
-  }
-  state.storedUpTo = disk.decidedUpTo;
-  return null;
-}
-
-/** Loads the promises and votes of the undecided slots. Returns what is damaged, or `null`. */
-function recoverAcceptor(paxos: Paxos, disk: Disk): string | null {
-  const { state } = paxos;
-  const next = disk.decidedUpTo + 1;
-  for (const [key, ballot] of disk.promises) {
-    if (key === allSlots || key >= next) state.promises.set(key, ballot);
-  }
-  for (const [slot, vote] of disk.votes) {
-    if (slot < next) continue;
-    if (vote.slot !== slot) return damage(`slot ${slot}`);
-    state.accepted.set(slot, vote);
-    recordDeed(paxos, 'accept', vote);
-  }
-  const promised = promisedIn(paxos, next);
-  if (promised > 0) recordDeed(paxos, 'promise', voteFor(next, promised, noop));
-  return null;
 }

@@ -4,7 +4,7 @@ import { isRepeat } from '#protocols/shared/contract/service.ts';
 import type { RequestOutcome } from '#protocols/shared/contract/sessions.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { requestKey } from '#protocols/shared/kit/requests/signed-batch.ts';
-import { closeProposal } from './multi/leader.ts';
+import { closeProposal } from './multi/leader-change.ts';
 import { requestsBytes, type Vote } from './messages.ts';
 import {
   cancelTimer,

@@ -1,13 +1,12 @@
 /** What a form of Paxos consists of; and the first form, single-decree Paxos. `multi/form.ts` has the other two. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { onAccept, onPrepare } from './acceptor.ts';
-import { onPollTimeout } from './catching-up.ts';
+import { onRefused, onRetryTimeout } from './back-off.ts';
 import type { PaxosMessage } from './messages.ts';
 import {
   onAccepted,
+  onPollTimeout,
   onPromise,
-  onRefused,
-  onRetryTimeout,
   prepareIfWaiting,
   proposeIfPromised,
 } from './proposer.ts';

@@ -1,6 +1,7 @@
 /**
  * The proposer of single-decree Paxos, to be read beside "Paxos Made Simple", §2.2. A replica that has a value runs
  * both phases in the first slot whose decision it does not know. If another value is chosen there, it tries the next.
+ * `back-off.ts` handles a ballot that fails.
  *
  *   prepare → Prepare → Promise → onPromise → proposeIfPromised → Accept → Accepted → onAccepted → Decided
  */
@@ -8,12 +9,13 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { promise } from './acceptor.ts';
+import { awaitAnswers } from './back-off.ts';
+import { pollNextReplica } from './catching-up.ts';
 import { firstWanted, hasWaiting, wantNextValue } from './clients.ts';
 import { learn } from './execution.ts';
 import { acceptFor, isAnswerFor, noop, voteFor, type Message } from './messages.ts';
 import { addPromise, pickReported, promisesThatCount } from './promises.ts';
 import {
-  armTimer,
   note,
   othersOf,
   promisedIn,
@@ -130,52 +132,19 @@ export function onAccepted(
   learn(paxos, [vote]);
 }
 
-// ── Ballots that fail (§2.4) ────────────────────────────────────────────────────────────────────────────────────────
+// ── Finding out whether a value is chosen (§2.3) ─────────────────────────────────────────────────────────────────────
 
-/** The end of §2.2: an acceptor has promised a higher ballot, so the proposer gives up its own (SP7). */
-export function onRefused(paxos: Paxos, proposer: Proposer, refusal: Message<'Refused'>): void {
-  const { state } = paxos;
-  if (refusal.ballot !== proposer.ballot || refusal.slot !== proposer.slot) return;
-  if (refusal.promised <= proposer.ballot) return;
-  state.seen = Math.max(state.seen, refusal.promised);
-  onHigherBallot(paxos, refusal.slot, refusal.promised);
-}
+/** After this many polls with an undecided vote, its proposer and its client seem to be gone. */
+const pollsBeforeBallot = 8;
 
 /**
- * §2.4: another proposer runs the ballot `by` in `slot`. Two proposers could outbid each other for ever, so this one
- * gives up and waits a random time. If it is waiting already, the wait begins again (SP7).
+ * Without a leader nobody sends heartbeats, so a replica asks the others in turn for decisions. If its vote stays
+ * undecided, it runs a ballot: only that can find out whether a value is chosen (§2.3, SP8).
  */
-export function onHigherBallot(paxos: Paxos, slot: number, by: number): void {
-  const { state, rules, context } = paxos;
-  const { proposer } = state;
-  if (slot !== state.decidedUpTo + 1) return;
-  const isOutbid = proposer !== null && by > proposer.ballot;
-  const isBackingOff = proposer === null && state.running.has(timers.retry);
-  if (!isOutbid && !isBackingOff) return;
-
-  if (proposer) giveUpBallot(paxos, proposer, by);
-  const [ticksMin, ticksMax] = rules.backOff(state.failures, context.timing.electionTicksMin);
-  armTimer(paxos, timers.retry, ticksMin, ticksMax);
-}
-
-/** §2.4: too few have answered, or the back-off is over. The next ballot begins at the end of this step (SP7). */
-export function onRetryTimeout(paxos: Paxos): void {
-  const { proposer } = paxos.state;
-  if (proposer) giveUpBallot(paxos, proposer, null);
-}
-
-/** @param by the higher ballot; `null` if too few have answered */
-function giveUpBallot(paxos: Paxos, proposer: Proposer, by: number | null): void {
-  paxos.state.failures++;
-  paxos.state.proposer = null;
-  note(paxos, { note: 'ballotLost', slot: proposer.slot, ballot: proposer.ballot, by });
-}
-
-/** Each phase has this long. The time grows with each lost ballot, so that slow links suffice in the end (SP7). */
-function awaitAnswers(paxos: Paxos): void {
-  const { state, rules, context } = paxos;
-  const { electionTicksMin } = context.timing;
-  const [backOffTicks] = rules.backOff(state.failures + 1, electionTicksMin);
-  const ticks = Math.max(electionTicksMin, backOffTicks);
-  armTimer(paxos, timers.retry, ticks, 2 * ticks);
+export function onPollTimeout(paxos: Paxos): void {
+  const { state } = paxos;
+  pollNextReplica(paxos);
+  if (!state.accepted.has(state.decidedUpTo + 1)) state.idleSince = state.polls;
+  const isDue = state.polls - state.idleSince >= pollsBeforeBallot;
+  if (isDue && !state.running.has(timers.retry)) prepare(paxos);
 }

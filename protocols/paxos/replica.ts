@@ -12,12 +12,13 @@ import { onQueries } from '#protocols/shared/log/reads.ts';
 import { endQuotaPeriod, transfersTimer } from '#protocols/shared/log/transfers.ts';
 import { compact, onDecided, onFetch, onSnapshot } from './catching-up.ts';
 import { acceptRequests, onHelp } from './clients.ts';
-import { recover } from './durable.ts';
 import type { PaxosNote } from './events.ts';
 import { singleDecree, type Form } from './form.ts';
 import type { PaxosMessage } from './messages.ts';
 import { withLeader } from './multi/form.ts';
-import { leaderHooks, stepDown } from './multi/leader.ts';
+import { stepDown } from './multi/leader-change.ts';
+import { leaderHooks } from './multi/leader.ts';
+import { recover } from './restart.ts';
 import * as honestRules from './rules.ts';
 import {
   armRandomTimeout,

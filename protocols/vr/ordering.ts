@@ -4,21 +4,17 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { majorityReached } from '#protocols/shared/contract/quorum.ts';
 import { beginCopy } from '#protocols/shared/log/catching-up.ts';
 import { replaceFrom } from '#protocols/shared/log/durable.ts';
-import { applyCommitted } from '#protocols/shared/log/execution.ts';
 import { entriesFrom, entryAt, lastIndexOf, type LogEntry } from '#protocols/shared/log/log.ts';
-import {
-  armTimer,
-  commitNewsTicks,
-  initialLeading,
-  type LeaderHooks,
-} from '#protocols/shared/log/state.ts';
+import { armTimer, commitNewsTicks, type LeaderHooks } from '#protocols/shared/log/state.ts';
 import type { Message } from './messages.ts';
 import { addFirstPart, addLaterPart, catchUp } from './state-transfer.ts';
 import {
+  acknowledge,
+  addToClientTable,
   armPatience,
-  changeRole,
-  type Offer,
+  commitUpTo,
   type Primary,
+  removeFromClientTable,
   send,
   timers,
   type Vr,
@@ -26,44 +22,6 @@ import {
 import { changeView, enterView } from './view-change.ts';
 
 // ── The primary ─────────────────────────────────────────────────────────────────────────────────────────────────────
-
-/**
- * Begins to lead the present view, and rebuilds the client table from the log (VR6).
- *
- * @param compared the logs of the view change that ends here
- */
-export function becomePrimary(vr: Vr, compared: readonly Offer[]): void {
-  const { log, voters, commitIndex } = vr.state;
-  const primary: Primary = {
-    matched: voters.map(() => 0),
-    rounds: voters.map(() => 0),
-    heard: new Set(),
-    ordered: new Map(),
-    firstOp: lastIndexOf(log),
-    commitSent: commitIndex,
-    compared,
-    ...initialLeading(),
-  };
-  for (let op = vr.rules.tableRebuiltAfter(vr.state) + 1; op <= primary.firstOp; op++) {
-    const entry = entryAt(log, op);
-    if (entry?.kind === 'command') addToClientTable(primary, entry.request);
-  }
-  changeRole(vr, primary);
-}
-
-function addToClientTable({ ordered }: Primary, { client, seq }: ClientRequest): void {
-  const ofClient = ordered.get(client) ?? new Set<number>();
-  ofClient.add(seq);
-  ordered.set(client, ofClient);
-}
-
-/** The request executes now, so the service remembers it instead. */
-function removeFromClientTable({ ordered }: Primary, { client, seq }: ClientRequest): void {
-  const ofClient = ordered.get(client);
-  if (!ofClient) return;
-  ofClient.delete(seq);
-  if (ofClient.size === 0) ordered.delete(client);
-}
 
 /** §4.1, step 2: only a request that is not in the client table is ordered (VR2). */
 function admitRequests(
@@ -224,19 +182,4 @@ function followPrimary(vr: Vr, primary: ReplicaId, view: number): void {
   if (state.role.name === 'changing') state.role.isPrimaryHeard = true;
   if (state.role.name === 'backup') state.leaderId = primary;
   armPatience(vr);
-}
-
-// ── Both ────────────────────────────────────────────────────────────────────────────────────────────────────────────
-
-/** Acknowledges its whole log: in status normal, that is a prefix of the primary's. */
-export function acknowledge(vr: Vr, primary: ReplicaId, round = 0): void {
-  const { log, currentTerm: view } = vr.state;
-  send(vr, [primary], { type: 'PrepareOk', view, op: lastIndexOf(log), round });
-}
-
-/** VR5: executes up to `commit`. The commit number never falls, and ends with the log. */
-export function commitUpTo(vr: Vr, commit: number): void {
-  const { state } = vr;
-  state.commitIndex = Math.max(state.commitIndex, Math.min(commit, lastIndexOf(state.log)));
-  applyCommitted(vr);
 }

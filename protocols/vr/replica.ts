@@ -18,8 +18,8 @@ import { endQuotaPeriod, transfersTimer } from '#protocols/shared/log/transfers.
 import { lastIndexOf } from '#protocols/shared/log/log.ts';
 import type { VrNote } from './events.ts';
 import type { VrMessage } from './messages.ts';
+import { becomePrimary } from './new-primary.ts';
 import {
-  becomePrimary,
   leaderHooks,
   onCheckQuorumTimeout,
   onCommit,

@@ -17,18 +17,19 @@ import {
 } from '#protocols/shared/log/catching-up.ts';
 import { lastIndexOf } from '#protocols/shared/log/log.ts';
 import type { Message } from './messages.ts';
-import { acknowledge, commitUpTo } from './ordering.ts';
+import { startView } from './new-primary.ts';
 import {
+  acknowledge,
   armPatience,
   armRepeat,
   changeRole,
+  commitUpTo,
   note,
   persistLabel,
   send,
   stopVoting,
   type Vr,
 } from './state.ts';
-import { startView } from './view-change.ts';
 
 /**
  * §5.2: `message` shows that the replica has a gap in its log (VR13), or has missed the start of the view (VR14). It asks

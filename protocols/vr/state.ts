@@ -1,10 +1,13 @@
-/** The state of one VR replica (Fig. 2 of the paper), its timers, and its label on the disk. */
+/** The state of one VR replica (Fig. 2 of the paper), its timers, its label on the disk, and the steps that all parts share. */
+import type { ClientRequest } from '#protocols/shared/contract/client.ts';
 import type { ClientId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { Effect, Write } from '#protocols/shared/contract/replica.ts';
 import type { Switch } from '#protocols/shared/contract/switches.ts';
 import type { Copy } from '#protocols/shared/log/catching-up.ts';
 import { stoppedWrite } from '#protocols/shared/log/durable.ts';
+import { applyCommitted } from '#protocols/shared/log/execution.ts';
+import { lastIndexOf } from '#protocols/shared/log/log.ts';
 import type { Receivers } from '#protocols/shared/log/transfers.ts';
 import {
   armTimer,
@@ -131,6 +134,34 @@ export function note({ effects }: Vr, told: VrNote): void {
 export function persistLabel({ state, effects }: Vr, writes: readonly Write[] = []): void {
   const value = [state.currentTerm, state.lastNormal];
   effects.push({ type: 'persist', writes: [...writes, { type: 'put', key: 'view', value }] });
+}
+
+/** Acknowledges its whole log: in status normal, that is a prefix of the primary's. */
+export function acknowledge(vr: Vr, primary: ReplicaId, round = 0): void {
+  const { log, currentTerm: view } = vr.state;
+  send(vr, [primary], { type: 'PrepareOk', view, op: lastIndexOf(log), round });
+}
+
+/** VR5: executes up to `commit`. The commit number never falls, and ends with the log. */
+export function commitUpTo(vr: Vr, commit: number): void {
+  const { state } = vr;
+  state.commitIndex = Math.max(state.commitIndex, Math.min(commit, lastIndexOf(state.log)));
+  applyCommitted(vr);
+}
+
+/** The request is in the log, and has not executed. */
+export function addToClientTable({ ordered }: Primary, { client, seq }: ClientRequest): void {
+  const ofClient = ordered.get(client) ?? new Set<number>();
+  ofClient.add(seq);
+  ordered.set(client, ofClient);
+}
+
+/** The request executes now, so the service remembers it instead. */
+export function removeFromClientTable({ ordered }: Primary, { client, seq }: ClientRequest): void {
+  const ofClient = ordered.get(client);
+  if (!ofClient) return;
+  ofClient.delete(seq);
+  if (ofClient.size === 0) ordered.delete(client);
 }
 
 export const timers = {

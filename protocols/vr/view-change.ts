@@ -1,16 +1,14 @@
 /**
  * The view change (§4.2): the replicas leave a view, and the next primary chooses the best log of a majority. It
- * fetches that log, and the backups fetch it from there, as `state-transfer.ts` describes.
+ * fetches that log (`state-transfer.ts`) and starts the view (`new-primary.ts`). The backups fetch the log from there.
  */
 import type { ReasonOf } from '#protocols/shared/contract/events.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { isMajority } from '#protocols/shared/contract/quorum.ts';
 import { beginCopy, partAfter } from '#protocols/shared/log/catching-up.ts';
-import { lastIndexOf } from '#protocols/shared/log/log.ts';
 import type { VrNote } from './events.ts';
 import type { Message } from './messages.ts';
-import { acknowledge, becomePrimary, commitUpTo } from './ordering.ts';
 import { addFirstPart, askForMore } from './state-transfer.ts';
 import {
   armPatience,
@@ -167,21 +165,6 @@ function chooseWithout(vr: Vr, role: Changing, silent: ReplicaId): boolean {
   role.unreachable.add(silent);
   chooseLog(vr, role);
   return true;
-}
-
-/** §4.2, steps 3 and 4: the new primary has the log of `winner`. It executes what is committed, and tells all (VR9). */
-export function startView(vr: Vr, compared: readonly Offer[], winner: ReplicaId): void {
-  const { state } = vr;
-  const { currentTerm: view, log } = state;
-  const commits = compared.map((offer) => offer.log.commit);
-  commitUpTo(vr, Math.max(...commits));
-  becomePrimary(vr, compared);
-  const offered = compared.map(({ from }) => from);
-  note(vr, { note: 'viewStarted', view, offered, winner, op: lastIndexOf(log) });
-  // Every replica that has offered its log holds all up to here. The others ask for more.
-  const after = Math.max(log.baseIndex, Math.min(state.commitIndex, ...commits));
-  send(vr, vr.others, { type: 'StartView', view, log: partAfter(state, after) });
-  acknowledge(vr, state.self);
 }
 
 /** The view has not started yet, so the replica sends again what may have been lost (VR8). */

@@ -10,8 +10,6 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { isMajority, majority } from '#protocols/shared/contract/quorum.ts';
 import type { ZabNote } from './events.ts';
-import { becomeFollower } from './follower.ts';
-import { becomeProspect } from './leader.ts';
 import type { Message } from './messages.ts';
 import {
   armTimer,
@@ -150,17 +148,6 @@ export function onInvitation(zab: Zab, from: ReplicaId, message: Message<'Invita
 function confirmMajority(zab: Zab, looking: Looking): void {
   if (!hasMajority(zab, looking)) armTimer(zab, 'quiet');
   looking.isMajorityConfirmed = true;
-}
-
-/**
- * No better vote has come for a moment, so the election ends if its candidate still has a majority (ZB0). This is
- * ZooKeeper's election, and not in the paper.
- */
-export function onQuietTimeout(zab: Zab, looking: Looking): void {
-  const { vote, self } = zab.state;
-  if (!hasMajority(zab, looking)) return;
-  if (vote.candidate === self) becomeProspect(zab);
-  else becomeFollower(zab, vote.candidate);
 }
 
 /** The replicas that vote as this one does. */

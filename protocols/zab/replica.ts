@@ -12,7 +12,6 @@ import { endQuotaPeriod, transfersTimer } from '#protocols/shared/log/transfers.
 import {
   hasMajority,
   onInvitation,
-  onQuietTimeout,
   onVote,
   onWouldFollow,
   sendVote,
@@ -32,7 +31,7 @@ import {
 } from './leader.ts';
 import type { Message, ZabMessage } from './messages.ts';
 import * as honestRules from './rules.ts';
-import { changeRole, initialState, note, type Zab, type ZabState } from './state.ts';
+import { changeRole, initialState, note, type Looking, type Zab, type ZabState } from './state.ts';
 
 /** Replace `rules` only to see what happens without one of them. */
 export function createReplica(
@@ -117,6 +116,17 @@ function onTimeout(zab: Zab, timer: string): void {
       if (timer === 'quorum') onQuorumTimeout(zab, role);
       if (timer === 'heartbeat') sendPing(zab, role);
   }
+}
+
+/**
+ * No better vote has come for a moment, so the election ends if its candidate still has a majority (ZB0). This is
+ * ZooKeeper's election, and not in the paper.
+ */
+function onQuietTimeout(zab: Zab, looking: Looking): void {
+  const { vote, self } = zab.state;
+  if (!hasMajority(zab, looking)) return;
+  if (vote.candidate === self) becomeProspect(zab);
+  else becomeFollower(zab, vote.candidate);
 }
 
 /** Passes a voter's message to its handler: that of the election, of a leader or of a follower (§IV). */

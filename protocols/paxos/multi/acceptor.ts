@@ -9,7 +9,8 @@ import { accept, hasCast, promise, refuse } from '../acceptor.ts';
 import { mayReport, sendDecidedUpTo } from '../catching-up.ts';
 import { valueBytes, type Message, type Value, type Vote } from '../messages.ts';
 import { ownerOf, promisedIn, send, type Paxos, type PaxosState } from '../state.ts';
-import { followLeader, forgetLeader, hearsLeader } from './leader.ts';
+import { onCommit } from './commits.ts';
+import { followLeader, forgetLeader, hearsLeader } from './leader-change.ts';
 
 /** §3, phase 1b: promises the ballot for all slots, and reports its votes from the given slot on (SP1, MP1, MP2). */
 export function onMultiPrepare(paxos: Paxos, from: ReplicaId, prepare: Message<'Prepare'>): void {
@@ -49,7 +50,10 @@ export function onMultiAccept(paxos: Paxos, from: ReplicaId, request: Message<'A
   if (!rules.mayAccept(promisedIn(paxos, slot), ballot)) return refuse(paxos, from, request);
 
   promiseIfHigher(paxos, slot, ballot);
-  if (from !== state.self) followLeader(paxos, from, request);
+  if (from !== state.self) {
+    followLeader(paxos, from, request);
+    onCommit(paxos, from, request);
+  }
   if (values.length > 0 && slot <= state.decidedUpTo) sendDecidedUpTo(paxos, from);
   // The classic step of a ballot comes after its fast steps, if it has any (FP1).
   const step = state.setting.fastSteps;

@@ -7,10 +7,9 @@ import { onPromise } from '../proposer.ts';
 import { asLeader, timers } from '../state.ts';
 import { onMultiAccept, onMultiPrepare } from './acceptor.ts';
 import { handToNewLeader, proposeWaiting } from './clients.ts';
+import { onCommit, onCommitNewsTimeout } from './commits.ts';
 import {
   onCheckQuorumTimeout,
-  onCommit,
-  onCommitNewsTimeout,
   onElectionTimeout,
   onHeartbeatTimeout,
   onPreVote,

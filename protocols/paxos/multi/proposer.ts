@@ -16,6 +16,7 @@ import {
   cancelTimer,
   isFastSlot,
   note,
+  othersOf,
   send,
   timers,
   type MultiProposer,
@@ -23,7 +24,8 @@ import {
   type Report,
 } from '../state.ts';
 import { promiseIfHigher } from './acceptor.ts';
-import { announceDecisions, beginRound, forgetLeader } from './leader.ts';
+import { announceDecisions } from './commits.ts';
+import { forgetLeader } from './leader-change.ts';
 
 /** Its next ballot, for all slots that it does not know; `null` if the numbers are used up (K7). */
 export function newProposer(
@@ -144,6 +146,15 @@ export function acceptOf(
     round: leader.round,
     anyFrom: state.anyFrom ?? 0,
   };
+}
+
+/** Sends a heartbeat to all others: an Accept without values. */
+export function beginRound(paxos: Paxos, leader: MultiProposer): void {
+  const { state } = paxos;
+  leader.round++;
+  leader.rounds.set(state.self, leader.round);
+  leader.toldUpTo = state.decidedUpTo;
+  send(paxos, othersOf(state), acceptOf(paxos, leader, state.decidedUpTo + 1, []));
 }
 
 /** §3: counts the acceptances of each slot, and learns the slots that a majority has accepted (SP6, MP6). */

@@ -10,6 +10,7 @@ import type { DurableState, Json, Write } from '#protocols/shared/contract/repli
 import { damage } from '#protocols/shared/kit/damage.ts';
 import { requestKey } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { slicesOf } from '#protocols/shared/kit/encoding/slices.ts';
+import { restore } from './execution.ts';
 import {
   appendTo,
   configurationSchema,
@@ -25,7 +26,6 @@ import {
   truncateFrom,
 } from './log.ts';
 import { logEntrySchema, logPositionSchema } from './messages.ts';
-import { restore } from './snapshots.ts';
 import type { LogCore, LogState, Snapshot } from './state.ts';
 
 const logPrefix = 'log/';

@@ -1,11 +1,16 @@
-/** R22: executes committed entries in order and once, then answers the clients. */
+/** R22: executes committed entries in order and once, then answers the clients. A snapshot stands for many entries. */
+import * as v from 'valibot';
 import type { ClientRequest, Result } from '#protocols/shared/contract/client.ts';
 import { ownerOf } from '#protocols/shared/contract/ids.ts';
-import { isRepeat } from '#protocols/shared/contract/service.ts';
+import {
+  isRepeat,
+  type ServiceCheckpoint,
+  serviceCheckpointSchema,
+} from '#protocols/shared/contract/service.ts';
 import { requestKey } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { entryAt } from './log.ts';
 import { answerAll, type Replies, addReply } from './requests.ts';
-import type { LogCore } from './state.ts';
+import type { LogCore, Snapshot } from './state.ts';
 
 const nothing: Result = { ok: true, value: null };
 
@@ -49,4 +54,36 @@ function noteIfRemoved({ state, effects }: LogCore, request: ClientRequest, inde
   if (before === undefined) return;
   state.removed.delete(key);
   effects.push({ type: 'note', note: { note: 'askedAgain', index, before } });
+}
+
+/** Loads `snapshot`: everything up to it counts as applied. `false` if no replica can have written it. */
+export function restore(core: LogCore, snapshot: Snapshot): boolean {
+  const { state, context, effects } = core;
+  const checkpoint = parseCheckpoint(snapshot.data);
+  if (!checkpoint) return false;
+  const { lastIncludedIndex: index } = snapshot;
+  const wasStopped = context.service.stopped;
+  context.service.resume(checkpoint);
+  state.snapshot = snapshot;
+  state.commitIndex = index;
+  state.lastApplied = index;
+  effects.push({ type: 'restore', index });
+  if (checkpoint.stoppedAt !== null && !wasStopped) {
+    const digest = context.service.digest();
+    const note = { note: 'epochEnded', index: checkpoint.stoppedAt, digest } as const;
+    effects.push({ type: 'note', note });
+  }
+  return true;
+}
+
+/** The checkpoint in `data`, or `null` if no replica can have written it. */
+function parseCheckpoint(data: string): ServiceCheckpoint | null {
+  let value: unknown;
+  try {
+    value = JSON.parse(data);
+  } catch {
+    return null;
+  }
+  const parsed = v.safeParse(serviceCheckpointSchema, value, { abortEarly: true });
+  return parsed.success ? parsed.output : null;
 }

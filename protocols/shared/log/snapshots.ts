@@ -1,11 +1,7 @@
 /** Snapshots replace the executed beginning of the log. */
-import * as v from 'valibot';
 import type { Write } from '#protocols/shared/contract/replica.ts';
-import {
-  type ServiceCheckpoint,
-  serviceCheckpointSchema,
-} from '#protocols/shared/contract/service.ts';
 import { snapshotWrites } from './durable.ts';
+import { restore } from './execution.ts';
 import { compactTo, lastIndexOf, placedAt, restartLog, termAt } from './log.ts';
 import type { LogCore, Snapshot } from './state.ts';
 
@@ -34,26 +30,6 @@ export function compact(core: LogCore, upTo: number): void {
   effects.push({ type: 'note', note });
 }
 
-/** Loads `snapshot`: everything up to it counts as applied. `false` if no replica can have written it. */
-export function restore(core: LogCore, snapshot: Snapshot): boolean {
-  const { state, context, effects } = core;
-  const checkpoint = parseCheckpoint(snapshot.data);
-  if (!checkpoint) return false;
-  const { lastIncludedIndex: index } = snapshot;
-  const wasStopped = context.service.stopped;
-  context.service.resume(checkpoint);
-  state.snapshot = snapshot;
-  state.commitIndex = index;
-  state.lastApplied = index;
-  effects.push({ type: 'restore', index });
-  if (checkpoint.stoppedAt !== null && !wasStopped) {
-    const digest = context.service.digest();
-    const note = { note: 'epochEnded', index: checkpoint.stoppedAt, digest } as const;
-    effects.push({ type: 'note', note });
-  }
-  return true;
-}
-
 /**
  * The snapshot of another replica replaces the state and the whole log. Returns the writes, which the caller
  * persists; `null` if no replica can have written the snapshot.
@@ -66,16 +42,4 @@ export function replaceAll(core: LogCore, snapshot: Snapshot): Write[] | null {
   const writes = snapshotWrites(snapshot, { base, from: log.baseIndex + 1, to: lastIndexOf(log) });
   restartLog(log, base, configuration);
   return writes;
-}
-
-/** The checkpoint in `data`, or `null` if no replica can have written it. */
-function parseCheckpoint(data: string): ServiceCheckpoint | null {
-  let value: unknown;
-  try {
-    value = JSON.parse(data);
-  } catch {
-    return null;
-  }
-  const parsed = v.safeParse(serviceCheckpointSchema, value, { abortEarly: true });
-  return parsed.success ? parsed.output : null;
 }

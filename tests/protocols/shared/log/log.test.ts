@@ -36,7 +36,8 @@ import {
   logEntrySchema,
 } from '#protocols/shared/log/messages.ts';
 import { baseAfterSnapshot, isSnapshotDue, roomForRequests } from '#protocols/shared/log/rules.ts';
-import { replaceAll, restore } from '#protocols/shared/log/snapshots.ts';
+import { restore } from '#protocols/shared/log/execution.ts';
+import { replaceAll } from '#protocols/shared/log/snapshots.ts';
 import type { Snapshot } from '#protocols/shared/log/state.ts';
 import {
   summarizeEntry,

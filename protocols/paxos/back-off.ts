@@ -1,0 +1,51 @@
+/** Ballots that fail ("Paxos Made Simple", §2.4): the proposer of single-decree Paxos gives up, waits, and tries again. */
+import type { Message } from './messages.ts';
+import { armTimer, note, timers, type Paxos, type Proposer } from './state.ts';
+
+/** The end of §2.2: an acceptor has promised a higher ballot, so the proposer gives up its own (SP7). */
+export function onRefused(paxos: Paxos, proposer: Proposer, refusal: Message<'Refused'>): void {
+  const { state } = paxos;
+  if (refusal.ballot !== proposer.ballot || refusal.slot !== proposer.slot) return;
+  if (refusal.promised <= proposer.ballot) return;
+  state.seen = Math.max(state.seen, refusal.promised);
+  onHigherBallot(paxos, refusal.slot, refusal.promised);
+}
+
+/**
+ * §2.4: another proposer runs the ballot `by` in `slot`. Two proposers could outbid each other for ever, so this one
+ * gives up and waits a random time. If it is waiting already, the wait begins again (SP7).
+ */
+export function onHigherBallot(paxos: Paxos, slot: number, by: number): void {
+  const { state, rules, context } = paxos;
+  const { proposer } = state;
+  if (slot !== state.decidedUpTo + 1) return;
+  const isOutbid = proposer !== null && by > proposer.ballot;
+  const isBackingOff = proposer === null && state.running.has(timers.retry);
+  if (!isOutbid && !isBackingOff) return;
+
+  if (proposer) giveUpBallot(paxos, proposer, by);
+  const [ticksMin, ticksMax] = rules.backOff(state.failures, context.timing.electionTicksMin);
+  armTimer(paxos, timers.retry, ticksMin, ticksMax);
+}
+
+/** §2.4: too few have answered, or the back-off is over. The next ballot begins at the end of this step (SP7). */
+export function onRetryTimeout(paxos: Paxos): void {
+  const { proposer } = paxos.state;
+  if (proposer) giveUpBallot(paxos, proposer, null);
+}
+
+/** @param by the higher ballot; `null` if too few have answered */
+function giveUpBallot(paxos: Paxos, proposer: Proposer, by: number | null): void {
+  paxos.state.failures++;
+  paxos.state.proposer = null;
+  note(paxos, { note: 'ballotLost', slot: proposer.slot, ballot: proposer.ballot, by });
+}
+
+/** Each phase has this long. The time grows with each lost ballot, so that slow links suffice in the end (SP7). */
+export function awaitAnswers(paxos: Paxos): void {
+  const { state, rules, context } = paxos;
+  const { electionTicksMin } = context.timing;
+  const [backOffTicks] = rules.backOff(state.failures + 1, electionTicksMin);
+  const ticks = Math.max(electionTicksMin, backOffTicks);
+  armTimer(paxos, timers.retry, ticks, 2 * ticks);
+}

@@ -1,0 +1,78 @@
+/** How a replica follows a new leader or forgets the old one, and how a leader steps down. The papers leave this open. */
+import type { ReasonOf } from '#protocols/shared/contract/events.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import type { PaxosNote } from '../events.ts';
+import type { Message, Vote } from '../messages.ts';
+import {
+  armRandomTimeout,
+  armTimer,
+  asLeader,
+  cancelTimer,
+  isFastSlot,
+  note,
+  othersOf,
+  timers,
+  type MultiProposer,
+  type Paxos,
+  type PaxosState,
+} from '../state.ts';
+
+/** Whether it leads, or has heard its leader within the shortest election timeout (MP10). */
+export function hearsLeader(state: PaxosState): boolean {
+  return state.leaderId === state.self || state.running.has(timers.leaderHeard);
+}
+
+/** The leader of the promised ballot has sent `accept`. */
+export function followLeader(paxos: Paxos, from: ReplicaId, accept: Message<'Accept'>): void {
+  const { state, context } = paxos;
+  stepDown(paxos, 'outbid');
+  state.leaderId = from;
+  const opensFastPath = state.setting.fastSteps > 0 && accept.anyFrom > 0;
+  state.anyFrom = opensFastPath ? accept.anyFrom : null;
+  armRandomTimeout(paxos, timers.election);
+  armTimer(paxos, timers.leaderHeard, context.timing.electionTicksMin);
+}
+
+/** The higher ballot `by` exists, so the leader that it knew is deposed. */
+export function forgetLeader(paxos: Paxos, by: number): void {
+  const { state } = paxos;
+  if (state.multiProposer?.ballot !== by) stepDown(paxos, 'outbid');
+  clearLeader(state);
+  state.tallies.clear();
+  // The new ballot may have no fast steps. If it has, the others ask for help again.
+  for (const other of othersOf(state)) state.wanted.delete(other);
+  cancelTimer(paxos, timers.leaderHeard);
+  armRandomTimeout(paxos, timers.election);
+}
+
+/** Gives up its ballot (MP9). Its proposals may still be chosen. Their contacts hand them to the next leader (MP16). */
+export function stepDown(paxos: Paxos, reason: ReasonOf<PaxosNote, 'steppedDown'>): void {
+  const { state } = paxos;
+  const leader = asLeader(state);
+  state.multiProposer = null;
+  if (!leader) return;
+  clearLeader(state);
+  note(paxos, { note: 'steppedDown', ballot: leader.ballot, reason });
+  armRandomTimeout(paxos, timers.election);
+}
+
+/** The fast path ends with the leader that opened it. */
+function clearLeader(state: PaxosState): void {
+  state.leaderId = null;
+  state.anyFrom = null;
+  state.offered = null;
+}
+
+/**
+ * `decision` is about to execute at the leader. If it is not what the leader proposed, a higher ballot has decided it.
+ * Then the leader steps down, or its followers would take its proposal for the decision (MP8).
+ */
+export function closeProposal(paxos: Paxos, leader: MultiProposer, decision: Vote): void {
+  const { slot, value } = decision;
+  const proposed = leader.open.get(slot)?.vote.value;
+  const isOfOwnBallot = proposed ? isSame(proposed, value) : isFastSlot(paxos.state, slot);
+  if (!isOfOwnBallot) stepDown(paxos, 'outbid');
+  leader.open.delete(slot);
+  leader.last = Math.max(leader.last, slot);
+}

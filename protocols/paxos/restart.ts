@@ -1,0 +1,58 @@
+/** After a crash ("Paxos Made Simple", §2.5): the learner and the acceptor come back from the disk. */
+import type { DurableState } from '#protocols/shared/contract/replica.ts';
+import { damage, readBack } from '#protocols/shared/kit/damage.ts';
+import { restoreSnapshot } from './catching-up.ts';
+import { readDisk, type StoredState } from './durable.ts';
+import { executeSlot } from './execution.ts';
+import { noop, voteFor } from './messages.ts';
+import { allSlots } from './rules.ts';
+import { promisedIn, recordDeed, note, type Paxos } from './state.ts';
+
+/** Reads the disk back, and executes what was decided. Returns what is damaged, or `null`. */
+export function recover(paxos: Paxos, durable: DurableState): string | null {
+  const { state } = paxos;
+  const disk = readBack(() => readDisk(durable));
+  if (!disk.ok) return disk.error;
+  const error = recoverLearner(paxos, disk) ?? recoverAcceptor(paxos, disk);
+  if (error !== null) return error;
+  if (durable.size > 0) {
+    note(paxos, { note: 'recovered', slot: disk.decidedUpTo, votes: state.accepted.size });
+  }
+  return null;
+}
+
+/** Loads the snapshot, and executes the decided slots after it. Returns what is damaged, or `null`. */
+function recoverLearner(paxos: Paxos, disk: StoredState): string | null {
+  const { state } = paxos;
+  if (disk.header) {
+    const [slot, index] = disk.header;
+    if (!restoreSnapshot(paxos, slot, index, disk.snapshotText)) return damage('snapshot');
+  }
+  while (state.decidedUpTo < disk.decidedUpTo) {
+    const slot = state.decidedUpTo + 1;
+    const vote = disk.votes.get(slot);
+    if (vote?.slot !== slot) return damage(`slot ${slot}`);
+    state.decided.set(slot, vote);
+    executeSlot(paxos, vote, 'silent');
+  }
+  state.storedUpTo = disk.decidedUpTo;
+  return null;
+}
+
+/** Loads the promises and votes of the undecided slots. Returns what is damaged, or `null`. */
+function recoverAcceptor(paxos: Paxos, disk: StoredState): string | null {
+  const { state } = paxos;
+  const next = disk.decidedUpTo + 1;
+  for (const [key, ballot] of disk.promises) {
+    if (key === allSlots || key >= next) state.promises.set(key, ballot);
+  }
+  for (const [slot, vote] of disk.votes) {
+    if (slot < next) continue;
+    if (vote.slot !== slot) return damage(`slot ${slot}`);
+    state.accepted.set(slot, vote);
+    recordDeed(paxos, 'accept', vote);
+  }
+  const promised = promisedIn(paxos, next);
+  if (promised > 0) recordDeed(paxos, 'promise', voteFor(next, promised, noop));
+  return null;
+}

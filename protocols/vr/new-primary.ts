@@ -1,0 +1,55 @@
+/** The end of a view change (§4.2): the new primary has fetched the best log, and starts its view. */
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { partAfter } from '#protocols/shared/log/catching-up.ts';
+import { entryAt, lastIndexOf } from '#protocols/shared/log/log.ts';
+import { initialLeading } from '#protocols/shared/log/state.ts';
+import {
+  acknowledge,
+  addToClientTable,
+  changeRole,
+  commitUpTo,
+  note,
+  type Offer,
+  type Primary,
+  send,
+  type Vr,
+} from './state.ts';
+
+/** §4.2, steps 3 and 4: the new primary has the log of `winner`. It executes what is committed, and tells all (VR9). */
+export function startView(vr: Vr, compared: readonly Offer[], winner: ReplicaId): void {
+  const { state } = vr;
+  const { currentTerm: view, log } = state;
+  const commits = compared.map((offer) => offer.log.commit);
+  commitUpTo(vr, Math.max(...commits));
+  becomePrimary(vr, compared);
+  const offered = compared.map(({ from }) => from);
+  note(vr, { note: 'viewStarted', view, offered, winner, op: lastIndexOf(log) });
+  // Every replica that has offered its log holds all up to here. The others ask for more.
+  const after = Math.max(log.baseIndex, Math.min(state.commitIndex, ...commits));
+  send(vr, vr.others, { type: 'StartView', view, log: partAfter(state, after) });
+  acknowledge(vr, state.self);
+}
+
+/**
+ * Begins to lead the present view, and rebuilds the client table from the log (VR6).
+ *
+ * @param compared the logs of the view change that ends here
+ */
+export function becomePrimary(vr: Vr, compared: readonly Offer[]): void {
+  const { log, voters, commitIndex } = vr.state;
+  const primary: Primary = {
+    matched: voters.map(() => 0),
+    rounds: voters.map(() => 0),
+    heard: new Set(),
+    ordered: new Map(),
+    firstOp: lastIndexOf(log),
+    commitSent: commitIndex,
+    compared,
+    ...initialLeading(),
+  };
+  for (let op = vr.rules.tableRebuiltAfter(vr.state) + 1; op <= primary.firstOp; op++) {
+    const entry = entryAt(log, op);
+    if (entry?.kind === 'command') addToClientTable(primary, entry.request);
+  }
+  changeRole(vr, primary);
+}

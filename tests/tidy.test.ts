@@ -10,7 +10,7 @@ import {
   missingValueFindings,
   unawaitedFindings,
 } from './setup/can-fail.ts';
-import { importFindings, layerOf, spellingFindings } from './setup/imports.ts';
+import { importCycles, importFindings, layerOf, spellingFindings } from './setup/imports.ts';
 import {
   fileNameFindings,
   filePathFindings,
@@ -110,6 +110,37 @@ hold('imports point one way', importFindings, {
     ['src/routes/+page.svelte', svelte(`import Home from '#app/home/Home.svelte';`)],
     ['tests/raft.test.ts', `import { a } from '#protocols/raft/rules.ts';`],
   ],
+});
+
+describe('no files import each other in a cycle', () => {
+  const page = 'src/lib/app/shell/Page.svelte';
+  const state = 'src/lib/app/room/state.svelte.ts';
+  const last = 'src/lib/app/room/last.ts';
+  /** The page imports itself and the state, and the state imports a file with this text. */
+  const cyclesWith = (text: string) =>
+    importCycles([
+      sourceOf(
+        page,
+        svelte(`import Page from './Page.svelte'; import '#app/room/state.svelte.ts';`),
+      ),
+      sourceOf(state, `import { a } from './last.ts';`),
+      sourceOf(last, text),
+    ]);
+
+  test.each(['import Page from', 'import { type A } from', 'export * from', 'import'])(
+    'bites: %s',
+    (start) => {
+      expect(cyclesWith(`${start} '#app/shell/Page.svelte';`)).toEqual([
+        `${page} → ${state} → ${last} → ${page}`,
+      ]);
+    },
+  );
+  test.each(['import type { A } from', 'export type { A } from'])('lets pass: %s', (start) => {
+    expect(cyclesWith(`${start} '#app/shell/Page.svelte';`)).toEqual([]);
+  });
+  test('every file', () => {
+    expect(importCycles(sources.filter(({ path }) => !path.startsWith('tests/')))).toEqual([]);
+  });
 });
 
 const inCore = (text: string): Sample => ['protocols/shared/contract/x.ts', text];

@@ -150,3 +150,37 @@ export function spellingFindings(source: Source): string[] {
   }
   return findings;
 }
+
+/** The files that load before `source` runs. Only `import type` and `export type` load nothing: `import { type A }` does. */
+function staticImportsOf({ path, tree }: Source): string[] {
+  return tree.statements.flatMap((node) => {
+    if (!ts.isImportDeclaration(node) && !ts.isExportDeclaration(node)) return [];
+    const isType = ts.isImportDeclaration(node)
+      ? node.importClause?.phaseModifier === ts.SyntaxKind.TypeKeyword
+      : node.isTypeOnly;
+    const specifier = node.moduleSpecifier;
+    if (isType || !specifier || !ts.isStringLiteral(specifier)) return [];
+    return resolveImport(path, specifier.text) ?? [];
+  });
+}
+
+/**
+ * Cycles of static imports, as `a.ts → b.ts → a.ts`: at least one for each group of files that import each other. A
+ * component may import itself. Oxlint's `import/no-cycle` would miss a cycle through `import { type A }`.
+ */
+export function importCycles(sources: readonly Source[]): string[] {
+  const importsOf = new Map(sources.map((source) => [source.path, staticImportsOf(source)]));
+  const visited = new Set<string>();
+  const cycles: string[] = [];
+  const visit = (path: string, importers: readonly string[]): void => {
+    const start = importers.indexOf(path);
+    if (start >= 0) cycles.push([...importers.slice(start), path].join(' → '));
+    if (visited.has(path)) return;
+    visited.add(path);
+    for (const next of importsOf.get(path) ?? []) {
+      if (next !== path) visit(next, [...importers, path]);
+    }
+  };
+  for (const path of importsOf.keys()) visit(path, []);
+  return cycles;
+}

@@ -2,6 +2,7 @@
 import type { HallGuest } from '#runtime/hall/guest.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import { founderIn } from '#ui/base/addresses/addresses.ts';
+import type { HallView } from '#features/workshop/lessons/public-view.ts';
 import type { TabPlace } from '#app/shell/place.ts';
 import type { RoomScreen } from '#app/room/room-screen.svelte.ts';
 import type { RoomView } from '#ui/screens/room/view.ts';
@@ -54,7 +55,7 @@ export class Person {
   }
 
   /** `null` outside the hall. */
-  get guest(): HallGuest | null {
+  get guest(): HallGuest<HallView> | null {
     return this.place?.at === 'hall' ? this.place.visit.guest : null;
   }
 

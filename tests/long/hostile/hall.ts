@@ -9,6 +9,7 @@ import { guestRows, refusalRate } from '#runtime/hall/table.ts';
 import { writeLimits } from '#runtime/hall/writes.ts';
 import { PlainClock } from '#runtime/tab/clock.ts';
 import { browserThread } from '#runtime/platform/browser-thread.ts';
+import { hallSchemas } from '#features/workshop/lessons/public-view.ts';
 import { HallAttacker, hallMark, hallRowNames, type HallRow } from '../../runtime/hall/attacker.ts';
 import { scriptedLine, type ScriptedLine } from '../../runtime/hall/scripted-line.ts';
 import type { Random } from '../random.ts';
@@ -83,6 +84,7 @@ export class HallAttack {
       ...scripted,
       crypto: browserThread.crypto,
       clock: new PlainClock(),
+      schemas: hallSchemas,
     });
     scripted.enter();
     const hostile = await hostileNamed('hostile in hall');

@@ -2,7 +2,7 @@
 import type * as v from 'valibot';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { HallIdentity, HallLine } from '#runtime/hall/line.ts';
-import { fromGuestSchema, ownSchema, toHallSchema } from '#runtime/hall/messages.ts';
+import { fromGuestSchema, ownSchema, toHallSchemaOf } from '#runtime/hall/messages.ts';
 import {
   frameKinds,
   hallKeyId,
@@ -19,6 +19,7 @@ import { guestRows, hostRows } from '#runtime/hall/table.ts';
 import { createSign } from '#runtime/host/crypto/ed25519.ts';
 import { pairSecret } from '#runtime/host/crypto/pair-secret.ts';
 import { bytesOfJson } from '#runtime/host/wire.ts';
+import { hallSchemas } from '#features/workshop/lessons/public-view.ts';
 import { Drawer } from '../../long/hostile/draw.ts';
 import type { Random } from '../../long/random.ts';
 
@@ -32,7 +33,7 @@ export const hallRowNames = Object.keys(hallRows) as HallRow[];
 export const hallMark = '§h';
 
 const schemas = new Map<string, v.GenericSchema>(
-  [...fromGuestSchema.options, ownSchema, ...toHallSchema.options].map((schema) => [
+  [...fromGuestSchema.options, ownSchema, ...toHallSchemaOf(hallSchemas).options].map((schema) => [
     schema.entries.type.literal,
     schema,
   ]),

@@ -11,6 +11,7 @@ import type { HallPut } from '#runtime/hall/messages.ts';
 import { textSignerOf } from '#runtime/room/charter/charter.ts';
 import { createIdentity, createSigner, type Identity } from '#runtime/room/seats/identity.ts';
 import { browserThread } from '#runtime/platform/browser-thread.ts';
+import { hallSchemas, type HallView } from '#features/workshop/lessons/public-view.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';
 
 export const code = 'K7PQ2X';
@@ -98,13 +99,14 @@ export class HallBench {
   guest(
     name: string,
     identity = createIdentity(browserThread),
-  ): HallGuest & { readonly identity: Identity } {
+  ): HallGuest<HallView> & { readonly identity: Identity } {
     const line = this.#line(identity.id);
     const guest = new HallGuest({
       line,
       identity,
       crypto: browserThread.crypto,
       clock: this.clock,
+      schemas: hallSchemas,
       store: this.#store(identity.id),
     });
     this.#enter(name, identity);

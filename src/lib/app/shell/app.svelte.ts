@@ -2,7 +2,8 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { parseCode, type SignalingError } from '#signaling/rules/messages.ts';
 import { keepVersion, peersOf } from '#runtime/room/entry/room-record.ts';
-import type { EnterNews, Visit } from '#runtime/room/entry/room-entry.ts';
+import type { EntryEvent } from '#runtime/room/entry/hall-entry.ts';
+import type { Visit } from '#runtime/room/entry/room-entry.ts';
 import type { PeerPlace } from '#runtime/room/entry/rendezvous.ts';
 import type { Invitation } from '#runtime/room/invitations.ts';
 import {
@@ -29,6 +30,7 @@ import {
   type RoomLink,
 } from '#ui/base/addresses/addresses.ts';
 import { leadsToHall } from '#ui/base/addresses/room-name.ts';
+import { hallSchemas, type HallView } from '#features/workshop/lessons/public-view.ts';
 import { seatFitting, seatNamed, seatOffers, seatOfRemote, seatToWatch } from './browser-seats.ts';
 import { FormerRoom } from './former-room.ts';
 import { setLastName } from '#ui/screens/entry/last-name.ts';
@@ -344,6 +346,7 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
       rendezvous,
       wantsSeat,
       cameBackWiped,
+      hallSchemas,
       tab,
     };
     const expectsHall = leadsToHall(this.platform.href());
@@ -360,7 +363,7 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
     await session.go();
   }
 
-  #onEntryNews(news: EnterNews): void {
+  #onEntryNews(news: EntryEvent<HallView>): void {
     switch (news.type) {
       case 'inside':
         this.#show(news.visit);

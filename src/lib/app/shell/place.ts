@@ -5,6 +5,7 @@ import type { SeatOutcome } from '#runtime/room/seats/seats.ts';
 import { refusesDisk } from '#runtime/tab/storage/disk-trial.ts';
 import { siteVersion } from '#runtime/version/version.ts';
 import { noData, type NoticeKind } from '#ui/base/kit/words/notices.ts';
+import type { HallView } from '#features/workshop/lessons/public-view.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 
 /** Problems that have a full page. */
@@ -16,7 +17,7 @@ export type TabPlace =
   | { readonly at: 'name'; readonly code: string }
   | { readonly at: 'entering' }
   | { readonly at: 'room'; readonly code: string }
-  | { readonly at: 'hall'; readonly visit: HallVisit }
+  | { readonly at: 'hall'; readonly visit: HallVisit<HallView> }
   /** Between the hall and the members of a room. */
   | { readonly at: 'moving'; readonly to: 'hall' | 'members' }
   | { readonly at: 'trouble'; readonly trouble: PageProblem; readonly detail: string };

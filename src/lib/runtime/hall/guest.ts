@@ -6,13 +6,8 @@ import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/client.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { delegationSchema, type RoomName } from '#signaling/rules/authority.ts';
-import {
-  voteSchema,
-  type HallView,
-  type OwnVotes,
-  type Vote,
-} from '#features/workshop/lessons/public-view.ts';
 import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
+import { noContent, voteSchema, type HallContent, type HallContentSchemas, type OwnVotes, type Vote } from './content.ts';
 import { HostLine } from './host-line.ts';
 import type { HallIdentity, HallLine, HallLineEvent, HallStore } from './line.ts';
 import {
@@ -27,12 +22,13 @@ import {
 } from './messages.ts';
 import type { Cryptography } from '#runtime/host/crypto/cryptography.ts';
 
-export interface HallGuestOptions {
+export interface HallGuestOptions<View extends HallContent> {
   /** It must not have entered yet: the guest learns its room from `inHall`. */
   readonly line: HallLine;
   readonly identity: HallIdentity;
   readonly crypto: Cryptography;
   readonly clock: Clock;
+  readonly schemas: HallContentSchemas<View>;
   /** Keeps the vote and the hand through a reload. */
   readonly store?: HallStore;
   /** A screen that only watches. The host counts it neither as a person nor as a voter. */
@@ -46,7 +42,7 @@ export interface HallWrite extends HallPut {
   readonly lossId?: string;
 }
 
-export interface HallGuestState {
+export interface HallGuestState<View extends HallContent = HallContent> {
   /** If not, the rest is what the host said last. */
   readonly isHostHeard: boolean;
   /** Both as all screens show them; empty until the host has said them. */
@@ -56,7 +52,7 @@ export interface HallGuestState {
   readonly people: number;
   /** Whether big screens show an empty page. */
   readonly isBlank: boolean;
-  readonly view: HallView;
+  readonly view: View;
   /** `null` if none runs, or while a lesson has its own picture. */
   readonly cluster: HallCluster | null;
   /** The vote that the conductor has counted, and the score. */
@@ -77,7 +73,7 @@ const firstState: HallGuestState = {
   name: '',
   people: 0,
   isBlank: false,
-  view: { lesson: null, summary: null },
+  view: noContent,
   cluster: null,
   own: { vote: null, score: null },
   sent: null,
@@ -104,8 +100,8 @@ const writesMax = 5;
 /** Presses that come faster are sent as one, so that a nervous thumb stays within the table. */
 const statusRate = { burst: 10, everyMs: 600 };
 
-export class HallGuest {
-  readonly #options: HallGuestOptions;
+export class HallGuest<View extends HallContent = HallContent> {
+  readonly #options: HallGuestOptions<View>;
   readonly #listeners = new Set<() => void>();
   readonly #stops: (() => void)[];
   #state = firstState;
@@ -122,7 +118,7 @@ export class HallGuest {
   /** The id of each loss that the host has named last. */
   #lossIds: ReadonlySet<string> = new Set();
 
-  constructor(options: HallGuestOptions) {
+  constructor(options: HallGuestOptions<View>) {
     this.#options = options;
     this.#stops = [
       options.line.on((event) => this.#onLine(event)),
@@ -131,8 +127,9 @@ export class HallGuest {
   }
 
   /** It stays the same object until something changes. */
-  get state(): HallGuestState {
-    return this.#state;
+  get state(): HallGuestState<View> {
+    // The line to the host has checked the view and its progress with the schemas of `View`.
+    return this.#state as HallGuestState<View>;
   }
 
   /** Returns a function that stops listening. */

@@ -14,8 +14,9 @@ import {
 import type { Agree } from '#runtime/host/crypto/pair-secret.ts';
 import { bytesOfJson, decodeJson } from '#runtime/host/wire.ts';
 import type { Clock } from '#runtime/tab/clock.ts';
+import type { HallContentSchemas } from './content.ts';
 import type { HallIdentity, HallLine } from './line.ts';
-import { ownSchema, toHallSchema, type FromGuest, type HallOwn, type ToHall } from './messages.ts';
+import { ownSchema, toHallSchemaOf, type FromGuest, type HallOwn, type ToHall } from './messages.ts';
 import {
   frameKinds,
   hallKeyId,
@@ -41,6 +42,7 @@ export interface HostLineOptions {
   readonly identity: HallIdentity;
   readonly crypto: Cryptography;
   readonly clock: Pick<Clock, 'now'>;
+  readonly schemas: HallContentSchemas;
   readonly room: RoomName;
   readonly heard: (message: ToHall | HallOwn) => void;
   /** The host knows nothing of this guest, or this guest lacks its newest state. */
@@ -76,6 +78,7 @@ export class HostLine {
   delegation: Delegation | null = null;
   readonly #options: HostLineOptions;
   readonly #agree: Agree;
+  readonly #toHallSchema: ReturnType<typeof toHallSchemaOf>;
   readonly #secrets = new Map<MemberId, Uint8Array | null>();
   #host: Followed | null = null;
   #offer: Offer | null = null;
@@ -90,6 +93,7 @@ export class HostLine {
   constructor(options: HostLineOptions) {
     this.#options = options;
     this.#agree = options.crypto.createAgree(options.identity.secretKey);
+    this.#toHallSchema = toHallSchemaOf(options.schemas);
   }
 
   get isHostHeard(): boolean {
@@ -206,7 +210,7 @@ export class HostLine {
     if (from !== host?.id || head.keyId !== host.keyId) return this.#onOffer(from, head, frame);
     if (head.count < host.since || head.count <= host.state) return;
     const plain = await openBroadcast(frame, host, this.#options.crypto.verify);
-    const decoded = plain && decodeJson(toHallSchema, plain, hostRows.state.kB * 1_000);
+    const decoded = plain && decodeJson(this.#toHallSchema, plain, hostRows.state.kB * 1_000);
     if (!decoded?.ok) return;
     const message = decoded.value;
     // A state that was asked for may come after a later `progress`.

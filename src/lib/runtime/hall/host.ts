@@ -10,9 +10,9 @@ import { wholeHall } from '#signaling/rules/messages.ts';
 import type { Sign } from '#runtime/host/crypto/ed25519.ts';
 import type { Agree } from '#runtime/host/crypto/pair-secret.ts';
 import { bytesOfJson, held, parse } from '#runtime/host/wire.ts';
-import type { HallView, OwnVotes, Vote } from '#features/workshop/lessons/public-view.ts';
 import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
 import { Broadcaster } from './broadcaster.ts';
+import { noContent, type HallContent, type OwnVotes, type Vote } from './content.ts';
 import type { HallIdentity, HallLine, HallLineEvent, HallStore } from './line.ts';
 import {
   fromGuestSchema,
@@ -82,7 +82,7 @@ export class HallHost {
   /** `null` unless this tab is the host. */
   #broadcaster: Broadcaster | null = null;
   /** `null` until this tab knows the lessons. */
-  #view: HallView | null = null;
+  #view: HallContent | null = null;
   #cluster: HallCluster | null = null;
   /** The order that all guests with the hall key were last checked against. */
   #checked: SignedOrder | null = null;
@@ -145,7 +145,7 @@ export class HallHost {
   }
 
   /** Sets what the hall sees of lessons, with names. A change goes out at once; its `progress` once a second. */
-  show(view: HallView): void {
+  show(view: HallContent): void {
     this.#view = view;
     this.#publish();
   }
@@ -248,7 +248,7 @@ export class HallHost {
         hostName: room.nameOf(identity.id),
         isBlank: room.isBlank(),
         writing: this.#writing,
-        view: this.#view ?? { lesson: null, summary: null },
+        view: this.#view ?? noContent,
         // A lesson may hide the cluster.
         cluster: this.#writing === 'lesson' ? null : this.#cluster,
         people: people.length,

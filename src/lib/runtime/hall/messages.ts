@@ -5,12 +5,7 @@ import { wellFormed } from '#protocols/shared/contract/commands.ts';
 import { textSchema, type Frozen } from '#protocols/shared/contract/summary.ts';
 import { delegationSchema } from '#signaling/rules/authority.ts';
 import { codeSchema } from '#signaling/rules/messages.ts';
-import { progressSchema } from '#features/workshop/lessons/messages.ts';
-import {
-  hallViewSchema,
-  ownVotesSchema,
-  voteSchema,
-} from '#features/workshop/lessons/public-view.ts';
+import { ownVotesSchema, voteSchema, type HallContentSchemas } from './content.ts';
 import { sceneSchema } from './scene.ts';
 
 export const hallLimits = {
@@ -125,7 +120,8 @@ const clusterSchema = v.strictObject({
 /** The running cluster, as the host's tab sees it. */
 export type HallCluster = Of<typeof clusterSchema>;
 
-export const toHallSchema = v.variant('type', [
+/** The broadcasts of a host whose content has these schemas. */
+export const toHallSchemaOf = (content: HallContentSchemas) => v.variant('type', [
   v.strictObject({
     type: v.literal('state'),
     /** The host's own, so that a server alone cannot hide the withdrawal of a deputy. */
@@ -133,7 +129,7 @@ export const toHallSchema = v.variant('type', [
     hostName: shownName,
     isBlank: v.boolean(),
     writing: writingSchema,
-    view: hallViewSchema,
+    view: content.view,
     cluster: v.nullable(clusterSchema),
     people: integerSchema,
   }),
@@ -143,8 +139,8 @@ export const toHallSchema = v.variant('type', [
     /** The number of the state that it updates. */
     state: integerSchema,
     people: integerSchema,
-    progress: v.nullable(progressSchema),
+    progress: v.nullable(content.progress),
   }),
 ]);
-export type ToHall = Of<typeof toHallSchema>;
+export type ToHall = Of<ReturnType<typeof toHallSchemaOf>>;
 export type HallState = Extract<ToHall, { type: 'state' }>;

@@ -5,7 +5,6 @@
  */
 import * as v from 'valibot';
 import type { Frozen } from '#protocols/shared/contract/summary.ts';
-import { paperLinesMax } from '#features/printer/program/paper.ts';
 
 export const sceneLimits = {
   seatsMax: 10,
@@ -13,6 +12,7 @@ export const sceneLimits = {
   entriesMax: 3,
   factsMax: 3,
   figuresMax: 4,
+  paperLinesMax: 24,
   /** The scenes of a step before its result. */
   earlierMax: 4,
 } as const;
@@ -87,7 +87,7 @@ const paperSchema = v.strictObject({
       token: number,
       fate: v.picklist(['printed', 'mixed', 'refused']),
     }),
-    paperLinesMax,
+    sceneLimits.paperLinesMax,
   ),
   pages: number,
 });

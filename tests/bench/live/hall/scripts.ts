@@ -3,6 +3,7 @@ import { HallGuest, type HallGuestState } from '#runtime/hall/guest.ts';
 import type { HallStore } from '#runtime/hall/line.ts';
 import { PlainClock } from '#runtime/tab/clock.ts';
 import { browserThread } from '#runtime/platform/browser-thread.ts';
+import { hallSchemas, type HallView } from '#features/workshop/lessons/public-view.ts';
 import {
   scriptedLine,
   type ScriptedLine,
@@ -25,7 +26,7 @@ export class ScriptedGuest {
   /** The ids of its writes that the cluster has answered. */
   readonly answered = new Set<number>();
   readonly #store = memoryStore();
-  #guest: HallGuest | null = null;
+  #guest: HallGuest<HallView> | null = null;
 
   private constructor(
     private readonly room: ScriptedPlace,
@@ -38,7 +39,7 @@ export class ScriptedGuest {
   }
 
   /** `null` while it is away. */
-  get state(): HallGuestState | null {
+  get state(): HallGuestState<HallView> | null {
     return this.#guest?.state ?? null;
   }
 
@@ -52,6 +53,7 @@ export class ScriptedGuest {
       identity,
       crypto,
       clock: new PlainClock(),
+      schemas: hallSchemas,
       store: this.#store,
     });
     guest.onChange(() => this.#note(guest.state));
@@ -81,7 +83,7 @@ export class ScriptedGuest {
     this.#guest?.write({ key: this.name.replace(' ', ''), value: String(Date.now()) });
   }
 
-  #note({ isHostHeard, name, view, writes }: HallGuestState): void {
+  #note({ isHostHeard, name, view, writes }: HallGuestState<HallView>): void {
     if (isHostHeard && name !== '') this.inAt ??= Date.now();
     const text = view.lesson?.question?.text;
     if (text !== undefined && !this.askedAt.has(text)) this.askedAt.set(text, Date.now());

@@ -1,10 +1,11 @@
 /** Lines, pages and the paper as data. Messages need these without the programs. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { sceneLimits } from '#runtime/hall/scene.ts';
 
 export const linesPerPage = 5;
 
-/** The paper keeps so many lines. */
-export const paperLinesMax = 24;
+/** The paper keeps as many lines as a scene can show. */
+export const { paperLinesMax } = sceneLimits;
 
 export interface PageLine {
   /** Its place on its page, from 1 to {@link linesPerPage}. */

@@ -9,13 +9,8 @@ import type { Json } from '#protocols/shared/contract/replica.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import type { HallHostNews } from '#runtime/hall/host.ts';
 import { ballotsSchema } from '#features/workshop/lessons/votes/ballots.ts';
-import {
-  ownVotesSchema,
-  voteSchema,
-  type LessonMessage,
-  type OwnVotes,
-  type Vote,
-} from '#features/workshop/lessons/messages.ts';
+import type { LessonMessage } from '#features/workshop/lessons/messages.ts';
+import { ownVotesSchema, voteSchema, type OwnVotes, type Vote } from '#runtime/hall/content.ts';
 import {
   ownAnswer,
   type OwnAnswer,

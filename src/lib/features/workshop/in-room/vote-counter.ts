@@ -6,13 +6,8 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { Ballots, type StoredBallots } from '#features/workshop/lessons/votes/ballots.ts';
 import { lessonOf } from '#features/workshop/lessons/content/index.ts';
-import {
-  lessonLimits,
-  type Best,
-  type OwnVotes,
-  type Vote,
-  type Workshop,
-} from '#features/workshop/lessons/messages.ts';
+import { lessonLimits, type Best, type Workshop } from '#features/workshop/lessons/messages.ts';
+import type { OwnVotes, Vote } from '#runtime/hall/content.ts';
 import { pollsOf } from '#features/workshop/lessons/run.ts';
 
 /** Between two writes, in ms. */

@@ -5,6 +5,7 @@
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
 import { textSchema, type Frozen } from '#protocols/shared/contract/summary.ts';
+import { latestWritesMax } from '#runtime/hall/content.ts';
 import { agendaSchema } from './agenda.ts';
 
 /**
@@ -74,8 +75,7 @@ const refusalSchema = v.nullable(v.picklist(Object.keys(commandRefusals) as Comm
 /** What a desk tells of the hall. */
 export const deskLimits = {
   handsMax: 100,
-  /** Keys and values: those of two batches of writes. */
-  writtenMax: 32,
+  writtenMax: latestWritesMax,
 } as const;
 
 const writtenSchema = v.strictObject({

@@ -8,7 +8,8 @@ import { isSame } from '#protocols/shared/kit/same.ts';
 import type { PrinterBoard } from '#features/printer/device/messages.ts';
 import type { Ballots } from './votes/ballots.ts';
 import { isUp, unexpected, type Lesson, type LessonOutcome, type Seen } from './lesson.ts';
-import type { LessonProgress, LessonReport, LessonRun, Vote } from './messages.ts';
+import type { LessonProgress, LessonReport, LessonRun } from './messages.ts';
+import type { Vote } from '#runtime/hall/content.ts';
 import { entered, phaseAfterQuestion } from './moves.ts';
 import { Words } from './report.ts';
 import {

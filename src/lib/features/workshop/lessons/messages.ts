@@ -9,6 +9,7 @@ import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/clien
 import { logTailMax, textSchema, type Frozen } from '#protocols/shared/contract/summary.ts';
 import { agendaSchema, placeSchema, playedItemSchema } from './agenda.ts';
 import { commandMessageSchemas } from './commands.ts';
+import { voteAnswersMax } from '#runtime/hall/content.ts';
 import { replaySchema, sceneSchema } from '#runtime/hall/scene.ts';
 
 /** The seats in the order of the ring, and the newcomer. */
@@ -18,8 +19,8 @@ export type LessonRole = (typeof roles)[number];
 export const lessonLimits = {
   /** People whose votes a workshop keeps: more than a room and its hall hold at once. */
   votersMax: 2_000,
-  /** To one question. An accusation has one for each suspect. */
-  answersMax: roles.length,
+  /** To one question. */
+  answersMax: voteAnswersMax,
   /** People whose scores everybody sees. */
   bestMax: 10,
   nameMax: 100,
@@ -199,22 +200,6 @@ export const progressSchema = v.strictObject({
   isSlow: v.boolean(),
 });
 export type LessonProgress = Of<typeof progressSchema>;
-
-export const voteSchema = v.strictObject({
-  turn: integerSchema,
-  answer: v.pipe(integerSchema, v.maxValue(answersMax - 1)),
-});
-/** `turn`: that of the round. */
-export type Vote = Of<typeof voteSchema>;
-
-export const ownVotesSchema = v.strictObject({
-  /** The newest one that the conductor has counted and stored. This confirms it. */
-  vote: v.nullable(voteSchema),
-  /** `null` unless the room keeps a score. */
-  score: v.nullable(integerSchema),
-});
-/** What the conductor tells one person alone. */
-export type OwnVotes = Of<typeof ownVotesSchema>;
 
 // From a participant.
 

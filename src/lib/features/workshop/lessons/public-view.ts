@@ -15,12 +15,10 @@ import {
   progressSchema,
   recordSchema,
   type LessonRecord,
-  type OwnVotes,
 } from './messages.ts';
 import { realCaseSchema } from './real-case.ts';
+import type { HallContentSchemas, OwnVotes } from '#runtime/hall/content.ts';
 import { replaySchema, sceneSchema } from '#runtime/hall/scene.ts';
-
-export { ownVotesSchema, voteSchema, type OwnVotes, type Vote } from './messages.ts';
 
 const list = <S extends v.GenericSchema>(item: S, lengthMax: number) =>
   v.pipe(v.array(item), v.maxLength(lengthMax));
@@ -104,6 +102,9 @@ export const hallViewSchema = v.strictObject({
   ),
 });
 export type HallView = Frozen<v.InferOutput<typeof hallViewSchema>>;
+
+/** What a guest needs to check the broadcasts of its host. */
+export const hallSchemas: HallContentSchemas<HallView> = { view: hallViewSchema, progress: progressSchema };
 
 /** So that the verdicts of a full agenda, in any script, fit into one frame to the hall. */
 const ownCharactersMax = 160;

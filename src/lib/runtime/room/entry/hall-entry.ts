@@ -2,6 +2,7 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { admissionOf } from '#signaling/rules/authority.ts';
+import type { HallContent, HallContentSchemas } from '#runtime/hall/content.ts';
 import { HallGuest } from '#runtime/hall/guest.ts';
 import { linksOutliveMs } from '#runtime/tab/lifecycle.ts';
 import type { EnterNews, EnterOptions } from './room-entry.ts';
@@ -15,34 +16,41 @@ import { repeat } from '#runtime/tab/clock.ts';
 const lookMs = 2_000;
 
 /** A guest's stay in the hall of a room. */
-export interface HallVisit {
+export interface HallVisit<View extends HallContent> {
   readonly code: string;
   readonly founder: MemberId;
   /** Its times are those of the page's clock. */
-  readonly guest: HallGuest;
+  readonly guest: HallGuest<View>;
 }
 
-export interface HallEntryOptions extends Omit<
+/** What a tab reports on either side of a room. */
+export type EntryEvent<View extends HallContent> =
+  | EnterNews
+  /** This tab is a guest in the hall. Sent once for each stay there. */
+  | { readonly type: 'inHall'; readonly visit: HallVisit<View> };
+
+export interface HallEntryOptions<View extends HallContent> extends Omit<
   EnterOptions,
   'platform' | 'code' | 'rendezvous' | 'group'
 > {
   readonly platform: PagePlatform;
   /** Of the signaling server. */
   readonly url: string;
+  readonly hallSchemas: HallContentSchemas<View>;
 }
 
-export class HallEntry {
-  readonly #options: HallEntryOptions;
-  readonly #tell: (news: EnterNews) => void;
+export class HallEntry<View extends HallContent> {
+  readonly #options: HallEntryOptions<View>;
+  readonly #tell: (news: EntryEvent<View>) => void;
   readonly #signaling: SignalingClient;
-  readonly #guest: HallGuest;
+  readonly #guest: HallGuest<View>;
   readonly #stopLooking: () => void;
   /** By the wall clock, which goes on while the device sleeps. */
   #seenAt: number;
   #isShown = false;
   #isClosed = false;
 
-  constructor(options: HallEntryOptions, tell: (news: EnterNews) => void) {
+  constructor(options: HallEntryOptions<View>, tell: (news: EntryEvent<View>) => void) {
     this.#options = options;
     this.#tell = tell;
     const { platform, seat, wantsSeat } = options;
@@ -64,6 +72,7 @@ export class HallEntry {
       identity,
       crypto,
       clock,
+      schemas: options.hallSchemas,
       store: seat,
       isWatching: !wantsSeat,
     });

@@ -16,7 +16,6 @@ import type { TabState } from '#runtime/tab/lifecycle.ts';
 import { PaceMeter } from '#runtime/tab/pace.ts';
 import { Bots } from '../seats/bots.ts';
 import { DoorKeeper } from './door-keeper.ts';
-import type { HallVisit } from './hall-entry.ts';
 import { hallOf, keepHallDoor } from './hall-hosting.ts';
 import { roomRecordOf, keepRoomRecord, type RoomRecord } from './room-record.ts';
 import type { Adopted } from '../charter/charter-keeper.ts';
@@ -59,8 +58,6 @@ export interface EnterOptions extends Pick<SessionOptions, 'platform' | 'draft'>
 export type EnterNews =
   /** The session runs. Sent once; the state of signaling may still change later. */
   | { readonly type: 'inside'; readonly visit: Visit }
-  /** This tab is a guest in the hall. Sent once for each stay there. */
-  | { readonly type: 'inHall'; readonly visit: HallVisit }
   /** The room of `founder` has this tab on its other side. Nothing more comes from this one. */
   | { readonly type: 'moved'; readonly to: 'hall' | 'members'; readonly founder: MemberId }
   | { readonly type: 'signaling'; readonly state: SignalingState }

@@ -3,17 +3,18 @@
  * from the other side, with the same seat. The code of members loads only for members.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { HallContent, HallContentSchemas } from '#runtime/hall/content.ts';
 import type { Farewell } from '#runtime/mesh/farewells.ts';
-import { HallEntry } from './hall-entry.ts';
-import type { EnterNews } from './room-entry.ts';
+import { HallEntry, type EntryEvent } from './hall-entry.ts';
 import { keepRoomRecord, roomRecordOf } from './room-record.ts';
 import type { TabSession, TabSessionOptions } from './tab-session.ts';
 import type { MemberPlatform, PagePlatform } from '#runtime/platform/platform.ts';
 
-export interface StayOptions extends Omit<TabSessionOptions, 'platform'> {
+export interface StayOptions<View extends HallContent> extends Omit<TabSessionOptions, 'platform'> {
   readonly platform: PagePlatform;
   /** Whether the link says that the room has a hall. It only decides which side asks the server first. */
   readonly expectsHall: boolean;
+  readonly hallSchemas: HallContentSchemas<View>;
   /** Resolves to `null` if the code did not load. */
   readonly loadMembers: () => Promise<{
     readonly TabSession: typeof TabSession;
@@ -21,14 +22,14 @@ export interface StayOptions extends Omit<TabSessionOptions, 'platform'> {
   } | null>;
 }
 
-export class Stay {
-  readonly #options: StayOptions;
-  readonly #tell: (news: EnterNews) => void;
+export class Stay<View extends HallContent = HallContent> {
+  readonly #options: StayOptions<View>;
+  readonly #tell: (news: EntryEvent<View>) => void;
   /** `null` while the tab moves. */
-  #side: TabSession | HallEntry | null = null;
+  #side: TabSession | HallEntry<View> | null = null;
   #hasLeft = false;
 
-  constructor(options: StayOptions, tell: (news: EnterNews) => void) {
+  constructor(options: StayOptions<View>, tell: (news: EntryEvent<View>) => void) {
     this.#options = options;
     this.#tell = tell;
   }
@@ -62,8 +63,8 @@ export class Stay {
 
   async #enter(where: 'hall' | 'members'): Promise<void> {
     const { rendezvous, loadMembers } = this.#options;
-    let side: TabSession | HallEntry;
-    const tell = (news: EnterNews): void => {
+    let side: TabSession | HallEntry<View>;
+    const tell = (news: EntryEvent<View>): void => {
       if (side === this.#side) this.#onNews(side, news);
     };
     if (where === 'hall' && rendezvous.via === 'server') {
@@ -78,7 +79,7 @@ export class Stay {
     await side.go();
   }
 
-  #onNews(side: TabSession | HallEntry, news: EnterNews): void {
+  #onNews(side: TabSession | HallEntry<View>, news: EntryEvent<View>): void {
     this.#tell(news);
     if (news.type !== 'moved' || this.#hasLeft) return;
     this.#side = null;

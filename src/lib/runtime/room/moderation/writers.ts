@@ -5,7 +5,7 @@
 import * as v from 'valibot';
 import { replicaIdSchema } from '#protocols/shared/contract/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { deskLimits } from '#features/workshop/lessons/commands.ts';
+import { latestWritesMax } from '#runtime/hall/content.ts';
 import type { Notes } from '#runtime/platform/platform.ts';
 
 /**
@@ -95,7 +95,7 @@ export class Writers {
     if (!this.of(text, new Set()).includes(claim.witness)) {
       this.#markPassedOn(text, claim.witness);
       this.#latest = [...this.#latest, { text, kind, writer: claim.writer }].slice(
-        -deskLimits.writtenMax,
+        -latestWritesMax,
       );
     }
     this.note(text, kind, claim);

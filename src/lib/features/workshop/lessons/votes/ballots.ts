@@ -3,7 +3,8 @@ import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { textSchema, type Frozen } from '#protocols/shared/contract/summary.ts';
-import { lessonLimits, type Poll, type Vote } from '../messages.ts';
+import { lessonLimits, type Poll } from '../messages.ts';
+import type { Vote } from '#runtime/hall/content.ts';
 
 const { votersMax, pastMax, questionsMax, nameMax } = lessonLimits;
 /** Two for each question of the finished lessons and of the running one. */

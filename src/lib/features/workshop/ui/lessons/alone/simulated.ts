@@ -19,7 +19,8 @@ import { cuts } from '#runtime/controls/link-fault.ts';
 import { Conductor, type ConductorInput } from '#features/workshop/lessons/conductor.ts';
 import { runBefore, runFrom } from '#features/workshop/lessons/moves.ts';
 import type { Lesson, LessonCluster } from '#features/workshop/lessons/lesson.ts';
-import type { LessonRun, Vote } from '#features/workshop/lessons/messages.ts';
+import type { LessonRun } from '#features/workshop/lessons/messages.ts';
+import type { Vote } from '#runtime/hall/content.ts';
 import type {
   ProtocolEvent,
   ControlledState,

@@ -3,12 +3,15 @@
   import { onMissingPart } from '#runtime/version/missing-parts.ts';
   import { setEmbedded } from '#ui/base/share/context.ts';
   import UpgradeNote from '#ui/base/upgrade/UpgradeNote.svelte';
+  import { setLessonTitleLoader } from '#ui/base/kit/glossary/lesson-titles.ts';
+  import { loadLessonTitle } from '#app/lesson-title.ts';
   import EmbeddedCluster from './EmbeddedCluster.svelte';
   import NotShown from './NotShown.svelte';
   import { embeddedAt } from './shown.ts';
 
   /** All of `embed.html`: a simulated cluster or a lesson, in somebody else's page. */
   setEmbedded();
+  setLessonTitleLoader(loadLessonTitle);
   let hash = $state(location.hash);
   const content = $derived(embeddedAt(hash));
   let isPartMissing = $state(false);

@@ -4,12 +4,15 @@
   import { afterNavigate, goto } from '$app/navigation';
   import { page } from '$app/state';
   import { upgrade } from '#ui/base/upgrade/upgrade.svelte.ts';
+  import { setLessonTitleLoader } from '#ui/base/kit/glossary/lesson-titles.ts';
+  import { loadLessonTitle } from '#app/lesson-title.ts';
   import type { App } from './app.svelte.ts';
   import { setOpening } from './context.ts';
 
   /** Loads the app for all pages. All but a screen that watches a room are drawn before it is there. */
   const { children }: { children: Snippet } = $props();
   let app = $state.raw<App | null>(null);
+  setLessonTitleLoader(loadLessonTitle);
 
   const isRoom = (route: string | null | undefined): boolean =>
     route === '/r/[code]' || route === '/watch/[code]';

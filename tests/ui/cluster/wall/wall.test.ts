@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { quietWorld, stepsAt, type Script } from '#protocols/shared/checking/schedule.ts';
 import { logTailMax, type ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
-import { jargonIn } from '#features/workshop/lessons/jargon.ts';
+import { jargonIn } from '#ui/cluster/wall/jargon.ts';
 import { simulatedPicture } from '#ui/screens/alone/picture.ts';
 import { typicalOf } from '#ui/cluster/model/backed.ts';
 import { unknownPeople } from '#ui/cluster/model/people-context.ts';

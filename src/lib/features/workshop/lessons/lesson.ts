@@ -8,6 +8,7 @@ import type { ProtocolName } from '#protocols/registry.ts';
 import type { ClientCommand, DeviceSettings, SimpleAction } from '#runtime/controls/actions.ts';
 import type { LinkFault } from '#runtime/controls/link-fault.ts';
 import type { DeskOrder, PrinterBoard, PrinterGuard } from '#features/printer/device/messages.ts';
+import type { StageLook } from '#ui/cluster/model/look.ts';
 import type { EventName, Note, ReplicaReport, LessonRole } from './messages.ts';
 import type { RealCase } from './real-case.ts';
 import type { AlsoShown } from './scenes/show.ts';
@@ -67,8 +68,8 @@ export interface LessonStep {
   readonly say: string;
   /** A role has the first act that names it. */
   readonly acts?: readonly Act[];
-  /** The picture that matters; a phone shows only this one. The ring by default. The last two need a printer. */
-  readonly look?: 'logs' | 'decision' | 'evidence' | 'paper' | 'sessions';
+  /** The picture that matters; a phone shows only this one. The ring by default. */
+  readonly look?: StageLook;
   /** What `until` waits for, as a noun: `a new leader`. */
   readonly waits: string;
   readonly until: (seen: Seen) => boolean;

@@ -5,8 +5,9 @@
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/client.ts';
 import { textSchema, type Frozen } from '#protocols/shared/contract/summary.ts';
+import { stageLooks } from '#ui/cluster/model/look.ts';
+import { jargon } from '#ui/cluster/wall/jargon.ts';
 import { placeSchema, routeSchema } from './agenda.ts';
-import { jargon } from './jargon.ts';
 import {
   bestSchema,
   lessonLimits,
@@ -60,7 +61,7 @@ export const publicViewSchema = v.strictObject({
   steps: list(text, lessonLimits.stepsMax),
   /** Whether the screen must show nothing of the cluster. */
   isHidden: v.boolean(),
-  look: v.optional(v.picklist(['logs', 'decision', 'evidence', 'paper', 'sessions'])),
+  look: v.optional(v.picklist(stageLooks)),
   /** At a result: its picture, also if `isHidden`. While a step runs: `null`, but the live picture for the hall. */
   scene: v.nullable(sceneSchema),
   /** `null` except at a result. */

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { LessonStep } from '#features/workshop/lessons/lesson.ts';
+  import type { StageLook } from '#ui/cluster/model/look.ts';
   import type { StagePicture } from '#ui/cluster/time/run.ts';
   import Caught from '#ui/cluster/lies/Caught.svelte';
   import { roomProtocol, setRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
@@ -14,7 +14,7 @@
   /** The ring, and beside it what decides. A phone shows only one of them. */
   interface Props {
     readonly picture: Pick<StagePicture, 'header' | 'seats' | 'flights' | 'convictions'>;
-    readonly look?: LessonStep['look'];
+    readonly look?: StageLook | undefined;
   }
   const { picture, look }: Props = $props();
   const { header, seats, flights, convictions } = $derived(picture);

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Jargon } from '#features/workshop/lessons/jargon.ts';
-  import type { LessonStep } from '#features/workshop/lessons/lesson.ts';
+  import type { Jargon } from './jargon.ts';
+  import type { StageLook } from '#ui/cluster/model/look.ts';
   import Guarded from '#ui/base/kit/Guarded.svelte';
   import { getPeople } from '#ui/cluster/model/people-context.ts';
   import { roomProtocol, setRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
@@ -22,7 +22,7 @@
     readonly epoch: number;
     /** When the last lesson ended, in ms of `performance.now()`. The time line begins no earlier. */
     readonly since?: number;
-    readonly look?: LessonStep['look'];
+    readonly look?: StageLook | undefined;
     /** What the running lesson has said; `null` between lessons. */
     readonly said: readonly Jargon[] | null;
     readonly isFacilitator: boolean;

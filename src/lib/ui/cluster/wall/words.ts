@@ -1,5 +1,5 @@
 /** The words of a wall: one plain state for each seat, and no word that the audience does not know. */
-import { jargonIn, type Jargon } from '#features/workshop/lessons/jargon.ts';
+import { jargonIn, type Jargon } from './jargon.ts';
 import { shortList } from '#ui/base/kit/words/names.ts';
 import { isLeaderOf } from '#ui/cluster/model/backed.ts';
 import { instanceProgress } from '#ui/cluster/model/instances.ts';

@@ -6,7 +6,7 @@
 
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { list } from '#protocols/shared/contract/words.ts';
-import { jargonIn, type Jargon } from '#features/workshop/lessons/jargon.ts';
+import { jargonIn, type Jargon } from '#ui/cluster/wall/jargon.ts';
 import { noProgress } from '#features/workshop/lessons/conductor.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import type {

@@ -26,13 +26,14 @@
 </script>
 
 <script lang="ts">
-  import { explain } from './explain.ts';
+  import { createExplain } from './explain.ts';
   import { getSubject } from './subject.ts';
 
   /** A text whose words from the glossary can be pressed, each once per screen. Never put it inside a button. */
   const { text }: { readonly text: string } = $props();
   const id = $props.id();
   const subject = getSubject();
+  const explain = createExplain();
 
   // A span with a role, not a button: the text must not move, or be read aloud again, when it gets the underline.
   function pressable({ name, text, lesson }: Word) {

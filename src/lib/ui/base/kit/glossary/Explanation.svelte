@@ -1,7 +1,9 @@
 <script lang="ts">
+  import { onMount } from 'svelte';
   import type { Why } from '#protocols/shared/contract/events.ts';
   import Icon from '../Icon.svelte';
   import Sheet from '../Sheet.svelte';
+  import { getLessonTitleLoader } from './lesson-titles.ts';
 
   /** The meaning of a word or the reason for an event, and the lesson that shows it. */
   interface Props extends Pick<Why, 'text'> {
@@ -15,10 +17,14 @@
 
   /** A guest in the hall has not loaded the lessons. The link works without its title. */
   let lessonTitle = $state('');
-  void import('#features/workshop/lessons/content/index.ts').then(
-    ({ lessonNamed }) => (lessonTitle = lessonNamed(lesson ?? '')?.title ?? ''),
-    () => undefined,
-  );
+  const loadTitle = getLessonTitleLoader();
+  onMount(() => {
+    if (!lesson) return;
+    loadTitle?.(lesson).then(
+      (loaded) => (lessonTitle = loaded),
+      () => undefined,
+    );
+  });
 </script>
 
 <Sheet {title} {onClose}>

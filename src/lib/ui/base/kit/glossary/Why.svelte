@@ -1,9 +1,10 @@
 <script lang="ts">
   import type { Why } from '#protocols/shared/contract/events.ts';
-  import { explain } from './explain.ts';
+  import { createExplain } from './explain.ts';
 
   /** Stands after the sentence `about`, and gives its reason. */
   const { about, why }: { readonly about: string; readonly why: Why } = $props();
+  const explain = createExplain();
 
   function onclick(event: Event) {
     // The line round it may be a link too.

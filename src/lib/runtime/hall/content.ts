@@ -55,4 +55,3 @@ export const ownVotesSchema = v.strictObject({
 });
 /** What the conductor tells one person alone. */
 export type OwnVotes = Frozen<v.InferOutput<typeof ownVotesSchema>>;
-

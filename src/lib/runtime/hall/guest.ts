@@ -7,7 +7,14 @@ import { integerSchema } from '#protocols/shared/contract/client.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { delegationSchema, type RoomName } from '#signaling/rules/authority.ts';
 import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
-import { noContent, voteSchema, type HallContent, type HallContentSchemas, type OwnVotes, type Vote } from './content.ts';
+import {
+  noContent,
+  voteSchema,
+  type HallContent,
+  type HallContentSchemas,
+  type OwnVotes,
+  type Vote,
+} from './content.ts';
 import { HostLine } from './host-line.ts';
 import type { HallIdentity, HallLine, HallLineEvent, HallStore } from './line.ts';
 import {

@@ -16,7 +16,13 @@ import { bytesOfJson, decodeJson } from '#runtime/host/wire.ts';
 import type { Clock } from '#runtime/tab/clock.ts';
 import type { HallContentSchemas } from './content.ts';
 import type { HallIdentity, HallLine } from './line.ts';
-import { ownSchema, toHallSchemaOf, type FromGuest, type HallOwn, type ToHall } from './messages.ts';
+import {
+  ownSchema,
+  toHallSchemaOf,
+  type FromGuest,
+  type HallOwn,
+  type ToHall,
+} from './messages.ts';
 import {
   frameKinds,
   hallKeyId,

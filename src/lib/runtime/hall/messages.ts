@@ -121,26 +121,27 @@ const clusterSchema = v.strictObject({
 export type HallCluster = Of<typeof clusterSchema>;
 
 /** The broadcasts of a host whose content has these schemas. */
-export const toHallSchemaOf = (content: HallContentSchemas) => v.variant('type', [
-  v.strictObject({
-    type: v.literal('state'),
-    /** The host's own, so that a server alone cannot hide the withdrawal of a deputy. */
-    delegation: delegationSchema,
-    hostName: shownName,
-    isBlank: v.boolean(),
-    writing: writingSchema,
-    view: content.view,
-    cluster: v.nullable(clusterSchema),
-    people: integerSchema,
-  }),
-  /** What changes every second. It also shows that the host is still there. */
-  v.strictObject({
-    type: v.literal('progress'),
-    /** The number of the state that it updates. */
-    state: integerSchema,
-    people: integerSchema,
-    progress: v.nullable(content.progress),
-  }),
-]);
+export const toHallSchemaOf = (content: HallContentSchemas) =>
+  v.variant('type', [
+    v.strictObject({
+      type: v.literal('state'),
+      /** The host's own, so that a server alone cannot hide the withdrawal of a deputy. */
+      delegation: delegationSchema,
+      hostName: shownName,
+      isBlank: v.boolean(),
+      writing: writingSchema,
+      view: content.view,
+      cluster: v.nullable(clusterSchema),
+      people: integerSchema,
+    }),
+    /** What changes every second. It also shows that the host is still there. */
+    v.strictObject({
+      type: v.literal('progress'),
+      /** The number of the state that it updates. */
+      state: integerSchema,
+      people: integerSchema,
+      progress: v.nullable(content.progress),
+    }),
+  ]);
 export type ToHall = Of<ReturnType<typeof toHallSchemaOf>>;
 export type HallState = Extract<ToHall, { type: 'state' }>;

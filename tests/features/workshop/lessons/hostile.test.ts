@@ -10,7 +10,14 @@ import { whoTakesOver } from '#features/workshop/lessons/content/crashes/who-tak
 import { whoTalks } from '#features/workshop/lessons/content/byzantine/who-talks.ts';
 import { patience } from '#features/workshop/lessons/conductor.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
-import { lessonLimits, reportSchema, workshopSchema, type ReplicaReport, type LessonReport, type LessonRun } from '#features/workshop/lessons/messages.ts';
+import {
+  lessonLimits,
+  reportSchema,
+  workshopSchema,
+  type ReplicaReport,
+  type LessonReport,
+  type LessonRun,
+} from '#features/workshop/lessons/messages.ts';
 import { voteSchema } from '#runtime/hall/content.ts';
 import { entered, firstRun } from '#features/workshop/lessons/moves.ts';
 import { otherWord, Words } from '#features/workshop/lessons/report.ts';

@@ -22,7 +22,16 @@ import {
 } from '#features/workshop/lessons/conductor.ts';
 import { firstRun, runAgain } from '#features/workshop/lessons/moves.ts';
 import type { Lesson, LessonCluster } from '#features/workshop/lessons/lesson.ts';
-import { lessonLimits, type LessonPage, type LessonProgress, type LessonRecord, type LessonReport, type LessonRun, type Voting, type Workshop } from '#features/workshop/lessons/messages.ts';
+import {
+  lessonLimits,
+  type LessonPage,
+  type LessonProgress,
+  type LessonRecord,
+  type LessonReport,
+  type LessonRun,
+  type Voting,
+  type Workshop,
+} from '#features/workshop/lessons/messages.ts';
 import type { Vote } from '#runtime/hall/content.ts';
 import {
   actionsOf,

@@ -14,7 +14,13 @@ import { pairSecret } from '#runtime/host/crypto/pair-secret.ts';
 import { agendaSchema, type Agenda } from '#features/workshop/lessons/agenda.ts';
 import { ballotsSchema, type StoredBallots } from '#features/workshop/lessons/votes/ballots.ts';
 import { sentCommandSchema, type SentCommand } from '#features/workshop/lessons/commands.ts';
-import { lessonLimits, reportSchema, roles, type LessonReport, type LessonRole } from '#features/workshop/lessons/messages.ts';
+import {
+  lessonLimits,
+  reportSchema,
+  roles,
+  type LessonReport,
+  type LessonRole,
+} from '#features/workshop/lessons/messages.ts';
 import type { OwnVotes, Vote } from '#runtime/hall/content.ts';
 import type { Identity } from '#runtime/room/seats/identity.ts';
 import type { Platform } from '#runtime/platform/platform.ts';

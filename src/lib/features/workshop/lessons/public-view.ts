@@ -105,7 +105,10 @@ export const hallViewSchema = v.strictObject({
 export type HallView = Frozen<v.InferOutput<typeof hallViewSchema>>;
 
 /** What a guest needs to check the broadcasts of its host. */
-export const hallSchemas: HallContentSchemas<HallView> = { view: hallViewSchema, progress: progressSchema };
+export const hallSchemas: HallContentSchemas<HallView> = {
+  view: hallViewSchema,
+  progress: progressSchema,
+};
 
 /** So that the verdicts of a full agenda, in any script, fit into one frame to the hall. */
 const ownCharactersMax = 160;

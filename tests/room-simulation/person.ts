@@ -56,7 +56,8 @@ export class Person {
 
   /** `null` outside the hall. */
   get guest(): HallGuest<HallView> | null {
-    return this.place?.at === 'hall' ? this.place.visit.guest : null;
+    const { selected } = this.tab;
+    return selected?.type === 'hall' ? selected.visit.guest : null;
   }
 
   /** This person's session, then those of the bots in the tab. */

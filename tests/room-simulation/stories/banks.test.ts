@@ -20,7 +20,7 @@ import type { Person } from '../person.ts';
 import { roomsAddress } from '../world/tab.ts';
 import { orderEpoch } from './helpers/actions.ts';
 import { pairRemote } from './helpers/lessons.ts';
-import { sessionOf, viewOf } from './helpers/screen.ts';
+import { sessionOf, viewOf, screenOn } from './helpers/screen.ts';
 import {
   expectOnScreens,
   expectText,
@@ -103,6 +103,7 @@ describe('the rounds', () => {
   test('[SHS1] two groups become banks with their own protocols, and a payment crosses them', () =>
     inLobby(async (room, [wall, ben, cleo, dan, eva]) => {
       await openBanks(room, 'sumQuestion', 'zab');
+      await expectOnScreens(room, room.people, screenOn, 'banks');
       expect(banksOn(wall)?.names).toEqual(['Ben', 'Cleo', 'Dan', 'Eva']);
       const groups = [ben, cleo, dan, eva].map(({ view }) => view?.header.protocol);
       expect(groups).toEqual(['raft', 'zab', 'raft', 'zab']);

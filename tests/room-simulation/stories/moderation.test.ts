@@ -6,7 +6,7 @@ import type { Classroom } from '../classroom.ts';
 import type { Person } from '../person.ts';
 import { ask, nextEpoch, perform, write } from './helpers/actions.ts';
 import { inviteAs } from './helpers/guests.ts';
-import { epochOn, sessionOf, storeOn, viewOf } from './helpers/screen.ts';
+import { epochOn, sessionOf, storeOn, viewOf, screenOn } from './helpers/screen.ts';
 import { expectOnScreens, inLobby, people, screensMsMax, waitFor } from './helpers/story.ts';
 
 const alone = { people: people(1) };
@@ -117,6 +117,7 @@ test('[T6] in the middle of a lesson, the facilitator blanks the wall, renames a
       const isBlankOn = ({ view }: Person) => view?.people.isBlank;
       void room.orders.blankWall(true);
       await expectOnScreens(room, room.people, isBlankOn, true);
+      expect([ana, ben, eve].map(screenOn)).toEqual(['blank', 'lesson', 'lesson']);
       void room.orders.drawName(sessionOf(eve).id);
       void room.orders.blankWall(false);
       await expectOnScreens(room, room.people, isBlankOn, false);

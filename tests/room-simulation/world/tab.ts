@@ -3,6 +3,7 @@ import { founderIn } from '#ui/base/addresses/addresses.ts';
 import { leadsToRemote } from '#ui/base/addresses/room-name.ts';
 import { App } from '#app/shell/app.svelte.ts';
 import * as memberCode from '#app/shell/member-code.ts';
+import type { TabScreen } from '#app/shell/select-screen.ts';
 import type { MemberPlatform } from '#runtime/platform/platform.ts';
 import { repeat } from '#runtime/tab/clock.ts';
 import type { TabEvent } from '#runtime/tab/lifecycle.ts';
@@ -64,6 +65,12 @@ export class Tab implements PageHost {
   /** What that screen has drawn last. */
   get view(): RoomView | null {
     return this.screen?.view ?? null;
+  }
+
+  /** Which screen the components would draw, in a window as large as a laptop's; `null` while no page is loaded. */
+  get selected(): TabScreen | null {
+    const isWatching = roomIn(this.address)?.[1] === 'watch';
+    return this.app?.screens.select(this.app.place, { isWatching, isLarge: true }) ?? null;
   }
 
   /** Follows a link within the page. */

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { RoomScreen } from './room-screen.svelte.ts';
+  import type { SlideScreen } from '#app/shell/select-screen.ts';
   import type { RoomView, RoomActions } from '#ui/screens/room/view.ts';
   import { keyAction } from '#ui/base/kit/keys.ts';
   import ConductorButtons from '#features/workshop/ui/lessons/room/ConductorButtons.svelte';
@@ -24,13 +25,11 @@
     readonly screen: RoomScreen;
     readonly view: RoomView;
     readonly actions: RoomActions;
-    readonly isWall: boolean;
-    /** Whether the room may see this screen: a wall, or a facilitator's own lesson at the projector. */
-    readonly isProjected: boolean;
-    /** `null` while the controls would give something away. */
-    readonly onControls: (() => void) | null;
+    readonly selected: SlideScreen;
+    readonly onControls: () => void;
   }
-  const { screen, view, actions, isWall, isProjected, onControls }: Props = $props();
+  const { screen, view, actions, selected, onControls }: Props = $props();
+  const { content, isWall, isProjected, offersControls } = $derived(selected);
   const { lessons, lookBack, printer, session } = $derived(screen);
   const { header } = $derived(view);
   const {
@@ -111,7 +110,9 @@
 {#snippet foot()}
   <PeopleButton isTool />
   <button class="quiet" type="button" onclick={() => (sheet = { kind: 'legend' })}>Help</button>
-  {#if onControls}<button class="quiet" type="button" onclick={onControls}>Controls</button>{/if}
+  {#if offersControls}<button class="quiet" type="button" onclick={onControls}>
+      Controls
+    </button>{/if}
   {#if lesson?.record && view.forensics?.exports && header.seated}
     <button class="quiet" type="button" onclick={actions.saveTranscript}>
       Save what was signed
@@ -140,13 +141,13 @@
   {/if}
 {/snippet}
 
-{#if !lessons.isOn && printer.order}
+{#if content.type === 'activitySlide'}
   {#await import('#features/printer/ui/PrinterRoom.svelte') then { default: PrinterRoom }}
     <PrinterRoom {session} {printer} orders={actions} {isWall} {corner} {notes} tools={foot} />
   {:catch}{@render notLoaded()}{/await}
-{:else if !lessons.isOn}
+{:else if content.type === 'wall'}
   <Wall {view} {corner} {notes} {foot}>{@render live()}</Wall>
-{:else if lesson && workshop}
+{:else if content.type === 'lesson' && lesson}
   <LessonSlide
     view={lesson}
     actions={lessons}
@@ -157,14 +158,14 @@
     {notes}
     {foot}
   />
-{:else if workshop && !workshop.run}
+{:else if content.type === 'summary' && workshop}
   <WorkshopSummary {screen} {workshop} {isWall} {notes} {foot} />
 {:else}
   <main>
     <PeopleButton />
     {@render notes()}
     <p class="entering" role="status">
-      {workshop
+      {content.type === 'unknownLesson'
         ? 'This page does not know the lesson of this room. Reload it.'
         : 'Joining the lesson…'}
     </p>

@@ -63,6 +63,10 @@ export class RoomScreen {
   view = $state.raw<RoomView | null>(null);
   /** Replaces the tags of foreign text. `view` and `lookBack` have passed it; other data must pass it in a component. */
   shown = $state.raw<Untagged>((data) => data);
+  /** Whether this member has no seat, and wants none. */
+  isSeatless = $state(false);
+  /** Whether this member has pressed *Wall screen*. It survives a reload. */
+  isWallChosen = $state(false);
   /** Every member by name, with or without a seat. */
   readonly named: People = {
     nameOf: (id) => this.shown(nameTag(id)),
@@ -101,6 +105,7 @@ export class RoomScreen {
     this.session = visit.session;
     this.#platform = visit.session.options.platform;
     this.#inviteUrl = inviteUrl;
+    this.isWallChosen = this.#platform.tabNotes.get(this.#wallNote) !== null;
     this.lookBack = new LookBack({
       run: () => this.shown(this.#history.run),
       tell: (order) => this.session.gossip.tellAll(order),
@@ -153,6 +158,19 @@ export class RoomScreen {
 
   show(shown: boolean): void {
     this.#redraw.show(shown);
+  }
+
+  /** The member gives up its wish for a seat. */
+  becomeSeatless(): void {
+    this.session.setWantsSeat(false);
+    // The view follows only with the next drawing, which would close a sheet that was opened meanwhile.
+    this.isSeatless = true;
+  }
+
+  setWallChosen(isChosen: boolean): void {
+    this.isWallChosen = isChosen;
+    if (isChosen) this.#platform.tabNotes.set(this.#wallNote, '');
+    else this.#platform.tabNotes.drop(this.#wallNote);
   }
 
   setSignaling(signaling: SignalingView): void {
@@ -310,6 +328,8 @@ export class RoomScreen {
   #publish(): void {
     this.shown = this.#filter();
     this.view = this.shown(this.#picture());
+    const { members, header } = this.view;
+    this.isSeatless = !header.seated && members.some(({ mine, wantsSeat }) => mine && !wantsSeat);
     this.lookBack.publish();
     // So that the cost of a drawing includes the page's work.
     flushSync();
@@ -372,6 +392,10 @@ export class RoomScreen {
 
   get #folds(): SeatFolds {
     return this.#cluster?.seats ?? new SeatFolds();
+  }
+
+  get #wallNote(): string {
+    return `synod-wall/${this.session.id}`;
   }
 
   get #writersNote(): string {

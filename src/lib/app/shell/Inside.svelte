@@ -1,10 +1,12 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
   import { goto } from '$app/navigation';
   import { page } from '$app/state';
   import { deviceUrl, inviteUrl, withoutDeviceCode } from '#ui/base/addresses/addresses.ts';
   import { invitationToHall } from '#ui/base/addresses/room-name.ts';
   import HallPage from '#features/workshop/ui/hall/HallPage.svelte';
+  import { media } from '#ui/base/kit/styles/media.ts';
   import Title from '#ui/base/site/Title.svelte';
   import { getApp } from './context.ts';
 
@@ -15,7 +17,11 @@
   }
   const { watching = false }: Props = $props();
   const app = getApp();
-  const { place, screen, memberCode } = $derived(app);
+  const { screen, memberCode } = $derived(app);
+  const large = new MediaQuery(media['not-phone']);
+  const selected = $derived(
+    app.screens.select(app.place, { isWatching: watching, isLarge: large.current }),
+  );
   const onLeave = () => void goto('#/rooms');
 
   /** The address keeps the code until this device is a member, and can pair. */
@@ -24,29 +30,30 @@
   }
 </script>
 
-{#if place.at === 'room' && screen && memberCode}
-  {@const mayWipe = !watching && app.screens.chosen === 0}
-  <memberCode.RoomPage
-    {screen}
-    {watching}
-    {onLeave}
-    onWipe={mayWipe ? () => void app.wipe() : null}
-  />
-{:else if place.at === 'hall'}
+{#if selected.type === 'hall'}
   <HallPage
-    visit={place.visit}
-    inviteUrl={invitationToHall(inviteUrl(app.platform, place.visit, null))}
+    visit={selected.visit}
+    inviteUrl={invitationToHall(inviteUrl(app.platform, selected.visit, null))}
     signaling={app.signaling}
-    isWall={watching}
+    isWall={selected.isWall}
     onHandRaised={() => untrack(() => void app.loadMembers())}
     {onDeviceCode}
     {onLeave}
   />
-{:else if place.at === 'moving'}
+{:else if selected.type === 'moving'}
   <Title title="Entering the room" />
   <p class="entering" role="status">
-    {place.to === 'hall'
+    {selected.to === 'hall'
       ? 'Going back to the hall…'
       : 'You leave the hall. This device connects to the others…'}
   </p>
+{:else if selected.type !== 'outside' && screen && memberCode}
+  {@const mayWipe = !watching && app.screens.chosen === 0}
+  <memberCode.RoomPage
+    {screen}
+    selected={selected.type === 'loading' ? null : selected}
+    {watching}
+    {onLeave}
+    onWipe={mayWipe ? () => void app.wipe() : null}
+  />
 {/if}

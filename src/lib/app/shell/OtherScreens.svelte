@@ -1,32 +1,33 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { RoomScreen } from '#app/room/room-screen.svelte.ts';
+  import type { BackTarget } from './select-screen.ts';
   import type { TabScreens } from './tab-screens.svelte.ts';
   import TabMembers from './TabMembers.svelte';
 
-  /** Above the controls: the way back to a lesson, a game or the wall, and to the screens of this tab's bots. */
+  /** Above the controls: the way back to a lesson, an activity or the wall, and to the screens of this tab's bots. */
   interface Props {
-    readonly screen: RoomScreen;
+    readonly back: BackTarget | null;
+    /** What happens in the lesson now. */
+    readonly caption?: string | undefined;
     /** `null` if this page offers no choice. */
     readonly screens: TabScreens | null;
     /** The button for a guest who is a wall. */
-    readonly toWall: Snippet | null;
+    readonly toWall: Snippet;
     readonly onBack: () => void;
   }
-  const { screen, screens, toWall, onBack }: Props = $props();
-  const { lessons, printer, banks } = $derived(screen);
+  const { back, caption, screens, toWall, onBack }: Props = $props();
 </script>
 
-{#if lessons.isOn || banks.order || printer.order || toWall || (screens && screens.all.length > 1)}
+{#if back || (screens && screens.all.length > 1)}
   <nav class="toolbar wrap" aria-label="Other screens">
-    {#if banks.order}
-      <button class="primary" type="button" onclick={onBack}>Back to the banks</button>
-    {:else if lessons.isOn}
+    {#if back?.type === 'activity'}
+      {#key back.name}
+        <button class="primary" type="button" onclick={onBack}>Back to the {back.name}</button>
+      {/key}
+    {:else if back?.type === 'lesson'}
       <button class="primary" type="button" onclick={onBack}>Back to the lesson</button>
-      <p class="small">{lessons.view?.caption}</p>
-    {:else if printer.order}
-      <button class="primary" type="button" onclick={onBack}>Back to the printer</button>
-    {:else}{@render toWall?.()}{/if}
+      <p class="small">{caption}</p>
+    {:else if back}{@render toWall()}{/if}
     {#if screens}<TabMembers {screens} />{/if}
   </nav>
 {/if}

@@ -29,7 +29,6 @@
   import RemoteScreen from '#features/workshop/ui/remote/RemoteScreen.svelte';
   import RoomSlide from '#app/room/RoomSlide.svelte';
   import { fetchPrograms } from '#runtime/tab/programs.ts';
-  import { tabNotes } from '#runtime/tab/storage/site-data.ts';
   import { setLookBack } from '#ui/cluster/time/context.ts';
   import Title from '#ui/base/site/Title.svelte';
   import Room from '#ui/screens/room/Room.svelte';
@@ -39,23 +38,27 @@
   import BanksScreen from '#features/banks/ui/BanksScreen.svelte';
   import FilePanels from './FilePanels.svelte';
   import OtherScreens from './OtherScreens.svelte';
+  import type { MemberScreen } from './select-screen.ts';
   import { saveRun, saveTranscript } from '#ui/screens/saved-run/export.ts';
   import { stepByHand } from '#ui/panels/controls/hand/hand.ts';
   import { recordedSteps } from '#ui/cluster/diagram/recorded-steps.ts';
   import type { RoomScreen } from '#app/room/room-screen.svelte.ts';
 
-  /** The screen of one member: the lobby, the running room, a lesson or the wall. */
+  /** Draws the screen of one member: the lobby, the running room, a lesson or the wall. */
   interface Props {
     readonly screen: RoomScreen;
+    /** `null` before the first view. */
+    readonly selected: MemberScreen | null;
     readonly onLeave: () => void;
     /** `null` if this page cannot wipe the disk. */
     readonly onWipe: (() => void) | null;
-    /** Opened by a link to watch: starts as a wall. */
+    /** Opened by a link to watch: it offers no screens of bots. */
     readonly watching?: boolean;
   }
-  const { screen, onLeave, onWipe, watching = false }: Props = $props();
+  const { screen, selected, onLeave, onWipe, watching = false }: Props = $props();
 
   const app = getApp();
+  const { screens } = app;
   const view = $derived(screen.view);
   onMount(fetchPrograms);
   setRoomProtocol(() => view?.header.protocol ?? defaultProtocol);
@@ -68,66 +71,37 @@
     screen.session.controls.onWipe = onWipe;
   });
 
-  let seatless = $derived(
-    view?.members.some(({ mine, wantsSeat }) => mine && !wantsSeat) && !view.header.seated,
-  );
-  const wallNote = $derived(`synod-wall/${screen.session.id}`);
-  /** A facilitator with a seat has asked for the wall. Lessons still show that person's own part. */
-  let isWallChosen = $derived(tabNotes.get(wallNote) !== null);
-  const isScreen = $derived(
-    Boolean(seatless && !lead.isRemote && (watching || view?.header.facilitator || lessons.isOn)),
-  );
-  const isWall = $derived(isScreen || (isWallChosen && !lessons.isOn));
-  const isProjected = $derived(isWall || isWallChosen);
-  /** The controls would give away an answer or a secret card. */
-  const isHidden = $derived(
-    lessons.isOn &&
-      (!lessons.workshop ||
-        lessons.workshop.earlier !== undefined ||
-        (lessons.view !== null &&
-          (lessons.view.isHidden || lessons.view.epoch !== view?.header.epoch))),
-  );
   const turn = $derived(lessons.view?.turn);
-  /** Whether somebody has asked for the controls. Each step of a lesson brings everybody back to it, and to the present. */
-  let controls = $state(false);
+  // Each step of a lesson brings everybody back to it, and to the present.
   $effect(() => {
     if (turn === undefined) return;
-    controls = false;
-    untrack(() => (app.screens.choose(0), screen.lookBack.live()));
+    screens.wantsControls = false;
+    untrack(() => (screens.choose(0), screen.lookBack.live()));
   });
 
   function showControls(shown: boolean) {
-    controls = shown;
-    isWallChosen = !shown && !lessons.isOn && isRunning;
-    if (isWallChosen) tabNotes.set(wallNote, '');
-    else tabNotes.drop(wallNote);
+    screens.wantsControls = shown;
+    screen.setWallChosen(!shown && !lessons.isOn && isRunning);
   }
 
   function openPrinter() {
-    controls = false;
+    screens.wantsControls = false;
     void screen.orders.openPrinter('lock');
   }
 
   const openBanks: RoomActions['openBanks'] = (owners, plan) => {
-    controls = false;
+    screens.wantsControls = false;
     return screen.orders.openBanks(owners, plan);
   };
 
   const isFacilitator = $derived(view?.header.facilitator ?? false);
-  /** A facilitator's laptop may be at the projector, whatever it shows. */
   const large = new MediaQuery(media['not-phone']);
-  const isBlank = $derived(
-    Boolean(
-      view?.people.isBlank &&
-      !lead.isRemote &&
-      (isWall || ((seatless || isFacilitator) && large.current)),
-    ),
-  );
-  const shownGame = $derived(controls ? null : banks.game);
+  const isBlank = $derived(selected?.type === 'blank');
+  const shownGame = $derived(screens.wantsControls ? null : banks.game);
   const isRunning = $derived(view?.header.phase === 'running');
   // The start ends the settings of the lobby.
   $effect(() => {
-    if (isRunning) controls = false;
+    if (isRunning) screens.wantsControls = false;
   });
   let isPeopleOpen = $state(false);
   const waiting = $derived(view?.door?.waiting.length ?? 0);
@@ -170,11 +144,7 @@
     ...screen.orders,
     ...move,
     takeSeat: () => screen.session.setWantsSeat(true),
-    beScreen: () => {
-      screen.session.setWantsSeat(false);
-      // The view follows only with the next drawing, which would close a sheet that was opened meanwhile.
-      seatless = true;
-    },
+    beScreen: () => screen.becomeSeatless(),
     hrefOf: (link, route) => roomHash(link, app.rendezvous.place, route),
     leave: () => onLeave(),
   });
@@ -192,15 +162,20 @@
   {#if view?.header.protocol === 'own'}<FilePanels {screen} {view} />{/if}
 {/snippet}
 
-{#if view}
+{#if view && selected}
   <!-- With the name, people can tell several tabs of one room apart. -->
   <Title
     title="{view.members.find(({ mine }) => mine)?.name ?? 'You'} in room {view.header.code}"
   />
-  {#if banks.order && controls && !isRunning}
-    <OtherScreens {screen} screens={null} toWall={null} onBack={() => (controls = false)} />
+  {#if selected.back && selected.type !== 'room'}
+    <OtherScreens
+      back={selected.back}
+      screens={null}
+      {toWall}
+      onBack={() => (screens.wantsControls = false)}
+    />
   {/if}
-  {#if lead.isRemote && (!banks.order || controls)}
+  {#if selected.type === 'remote'}
     <RemoteScreen
       {screen}
       header={view.header}
@@ -209,20 +184,13 @@
       isWallBlank={view.people.isBlank}
       maySleep={app.life.askForScreen}
     />
-  {:else if isBlank}
+  {:else if selected.type === 'blank'}
     <BlankWall onShow={isFacilitator ? () => screen.orders.blankWall(false) : null} />
-  {:else if banks.order && !controls}
-    <BanksScreen {banks} onControls={() => (controls = true)} onEnd={room.callBack} />
-  {:else if isHidden || (!controls && (lessons.isOn || ((isWall || printer.order) && isRunning)))}
-    <RoomSlide
-      {screen}
-      {view}
-      {isWall}
-      {isProjected}
-      actions={room}
-      onControls={isHidden ? null : () => showControls(true)}
-    />
-  {:else if view.header.phase === 'running'}
+  {:else if selected.type === 'activityPage'}
+    <BanksScreen {banks} onControls={() => (screens.wantsControls = true)} onEnd={room.callBack} />
+  {:else if selected.type === 'slide'}
+    <RoomSlide {screen} {view} {selected} actions={room} onControls={() => showControls(true)} />
+  {:else if selected.type === 'room'}
     <Room {view} actions={room} {files}>
       {#snippet orders()}
         {#if !lessons.isOn}
@@ -236,18 +204,21 @@
       {/snippet}
       {#if app.life.askForScreen}<ScreenNote onRead={() => app.life.screenNoteRead()} />{/if}
       <OtherScreens
-        {screen}
-        screens={watching ? null : app.screens}
-        toWall={isScreen && !isFacilitator ? toWall : null}
-        onBack={() => (lessons.isOn ? showControls(false) : (controls = false))}
+        back={selected.back}
+        caption={lessons.view?.caption}
+        screens={watching ? null : screens}
+        {toWall}
+        onBack={() => (lessons.isOn ? showControls(false) : (screens.wantsControls = false))}
       />
     </Room>
-  {:else if isScreen && large.current && !controls && !view.split.groups}
+  {:else if selected.type === 'wallLobby'}
     <WallLobby code={view.header.code} url={view.header.inviteUrl} names={arrivalsOf(view)}>
       {#snippet notes()}<RoomNotes header={view.header} actions={move} />{/snippet}
       {#snippet foot()}
         <PeopleButton isTool />
-        <button class="quiet" type="button" onclick={() => (controls = true)}>Settings</button>
+        <button class="quiet" type="button" onclick={() => (screens.wantsControls = true)}>
+          Settings
+        </button>
         {#if isFacilitator}
           <LessonPicker {lessons} members={view.members} quiet />
           <RemoteButton header={view.header} actions={room} {lead} />
@@ -263,9 +234,9 @@
         {/if}
       {/snippet}
     </WallLobby>
-  {:else if !view.header.facilitator && !view.split.groups}
+  {:else if selected.type === 'guestLobby'}
     <GuestLobby {view} actions={lobby} {files} />
-  {:else}
+  {:else if selected.type === 'lobby'}
     <Lobby
       header={view.header}
       members={view.members}
@@ -279,14 +250,14 @@
       <LessonPicker {lessons} members={view.members} />
       {#if !view.header.group}<BanksButton split={view.split} onOpen={openBanks} />{/if}
       <RemoteButton header={view.header} actions={room} {lead} quiet={false} />
-      {#if isScreen && large.current}{@render toWall()}{/if}
+      {#if selected.offersWall}{@render toWall()}{/if}
     </Lobby>
   {/if}
   {#if isFacilitator}
     <Clicker
       {lead}
       isOn={shownGame !== null || lessons.isOn || lead.desk?.wait === null}
-      isWall={isProjected || (shownGame !== null && large.current)}
+      isWall={selected.isProjected || (shownGame !== null && large.current)}
       {isBlank}
       onTurn={(type) => (shownGame ? shownGame.turn(type) : void lead.give({ type }))}
       onBlank={room.blankWall}

@@ -80,7 +80,7 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
   readonly #moves = new SerialQueue();
   /** Calls of {@link goHome} that wait for their turn. The address has left the room already. */
   #waysHome = 0;
-  #session: Stay | null = null;
+  #session: Stay<HallView> | null = null;
   #seat: Seat | null = null;
   /** The seat of the tab that this one was duplicated from. */
   #copied: MemberId | null = null;
@@ -356,9 +356,12 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
       if (!code && session === this.#session) this.#trouble('problem', notLoaded);
       return code;
     };
-    const session: Stay = new Stay({ ...options, draft, expectsHall, loadMembers }, (news) => {
-      if (session === this.#session) this.#onEntryNews(news);
-    });
+    const session: Stay<HallView> = new Stay(
+      { ...options, draft, expectsHall, loadMembers },
+      (news) => {
+        if (session === this.#session) this.#onEntryNews(news);
+      },
+    );
     this.#session = session;
     await session.go();
   }

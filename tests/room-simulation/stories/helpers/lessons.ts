@@ -10,7 +10,7 @@ import { sceneSentences } from '#ui/cluster/scene/words.ts';
 import { present } from '../../../setup/present.ts';
 import type { Classroom } from '../../classroom.ts';
 import type { Person } from '../../person.ts';
-import { sessionOf } from './screen.ts';
+import { screenOn } from './screen.ts';
 import { expectWithin, screensMsMax, waitFor } from './story.ts';
 
 /** Time for the longest step of a lesson. */
@@ -18,8 +18,9 @@ const stepMsMax = 60_000;
 
 export const lessonsOf = ({ screen }: Person) => present(screen).lessons;
 
-/** The slide of a member; `null` outside lessons, and during the summary. */
-export const slideOn = ({ screen }: Person): LessonView | null => screen?.lessons.view ?? null;
+/** The lesson's slide on the screen of a member; `null` on any other screen, such as the summary or a remote. */
+export const slideOn = (person: Person): LessonView | null =>
+  screenOn(person) === 'lesson' ? lessonsOf(person).view : null;
 
 export const questionOn = (person: Person) => slideOn(person)?.question?.text;
 
@@ -29,9 +30,10 @@ export function pictureOn(person: Person): string {
   return scene ? sceneSentences(scene).join(' ') : '';
 }
 
-/** `1 of 2`: how many have answered. */
+/** `1 of 2`: how many have answered. A slide says it, and so does a remote. */
 export function turnoutOn(person: Person): string {
-  const progress = slideOn(person)?.progress;
+  const progress = (screenOn(person) === 'remote' ? lessonsOf(person).view : slideOn(person))
+    ?.progress;
   return progress ? `${progress.answered} of ${progress.voters}` : '';
 }
 
@@ -45,7 +47,7 @@ export function votesOn(person: Person) {
 
 /** The founder chooses *Be a screen*. */
 export async function beWall(room: Classroom): Promise<void> {
-  sessionOf(room.founder).setWantsSeat(false);
+  present(room.founder.screen).becomeSeatless();
   await room.pass(500);
 }
 

@@ -22,6 +22,12 @@ export const viewOf = ({ view }: Person) => present(view);
 /** The guest of `person`, who must be in the hall. */
 export const guestOf = ({ guest }: Person) => present(guest);
 
+/** Which screen `person` sees. Of a slide it names the content, and of an activity its name. */
+export function screenOn({ tab: { selected } }: Person): string | undefined {
+  const content = selected?.type === 'slide' ? selected.content : selected;
+  return content && 'name' in content ? content.name : content?.type;
+}
+
 /** The keys in the store, sorted. */
 export const keysOn = ({ view }: Person): string[] =>
   view?.store.entries.map(({ key }) => key).sort() ?? [];

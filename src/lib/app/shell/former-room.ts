@@ -7,10 +7,10 @@ import type { Stay } from '#runtime/room/entry/stay.ts';
 const invitingMs = 2_000;
 
 export class FormerRoom {
-  readonly #stay: Stay;
+  readonly #stay: Pick<Stay, 'leave'>;
   readonly #visit: Visit;
 
-  constructor(stay: Stay, visit: Visit) {
+  constructor(stay: Pick<Stay, 'leave'>, visit: Visit) {
     this.#stay = stay;
     this.#visit = visit;
   }

@@ -11,6 +11,7 @@ import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
 import { damage } from '#protocols/shared/kit/damage.ts';
 import { requestKey } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { slicesOf } from '#protocols/shared/kit/encoding/slices.ts';
+import { restore } from './execution.ts';
 import {
   appendTo,
   configurationSchema,
@@ -26,7 +27,6 @@ import {
   truncateFrom,
 } from './log.ts';
 import { logEntrySchema, logPositionSchema } from './messages.ts';
-import { restore } from './snapshots.ts';
 import type { LogCore, LogState, Snapshot } from './state.ts';
 
 const logPrefix = 'log/';

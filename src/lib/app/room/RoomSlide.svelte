@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { RoomScreen } from './room-screen.svelte.ts';
+  import type { SlideScreen } from '#app/shell/select-screen.ts';
   import type { RoomView, RoomActions } from '#ui/screens/room/view.ts';
   import { keyAction } from '#ui/base/kit/keys.ts';
   import ConductorButtons from '#features/workshop/ui/lessons/room/ConductorButtons.svelte';
@@ -26,13 +27,11 @@
     readonly screen: RoomScreen;
     readonly view: RoomView;
     readonly actions: RoomActions;
-    readonly isWall: boolean;
-    /** Whether the room may see this screen: a wall, or a facilitator's own lesson at the projector. */
-    readonly isProjected: boolean;
-    /** `null` while the controls would give something away. */
-    readonly onControls: (() => void) | null;
+    readonly selected: SlideScreen;
+    readonly onControls: () => void;
   }
-  const { screen, view, actions, isWall, isProjected, onControls }: Props = $props();
+  const { screen, view, actions, selected, onControls }: Props = $props();
+  const { content, isWall, isProjected, offersControls } = $derived(selected);
   const { lessons, lookBack, activities } = $derived(screen);
   const activity = $derived(screen.runningActivity('room'));
   const { header } = $derived(view);
@@ -110,7 +109,9 @@
 {#snippet foot()}
   <PeopleButton isTool />
   <button class="quiet" type="button" onclick={() => (sheet = { kind: 'legend' })}>Help</button>
-  {#if onControls}<button class="quiet" type="button" onclick={onControls}>Controls</button>{/if}
+  {#if offersControls}<button class="quiet" type="button" onclick={onControls}>
+      Controls
+    </button>{/if}
   {#if lesson?.record && view.forensics?.exports && header.seated}
     <button class="quiet" type="button" onclick={actions.saveTranscript}>
       Save what was signed
@@ -137,15 +138,15 @@
   {/if}
 {/snippet}
 
-{#if !lessons.isOn && activity}
+{#if content.type === 'activitySlide' && activity}
   <ActivityScreen
     controller={activity}
-    {onControls}
+    onControls={offersControls ? onControls : null}
     frame={{ isWall, corner, notes, tools: foot }}
   />
-{:else if !lessons.isOn}
+{:else if content.type === 'wall'}
   <Wall {view} {corner} {notes} {foot}>{@render live()}</Wall>
-{:else if lesson && workshop}
+{:else if content.type === 'lesson' && lesson}
   <LessonSlide
     view={lesson}
     actions={lessons}
@@ -156,14 +157,14 @@
     {notes}
     {foot}
   />
-{:else if workshop && !workshop.run}
+{:else if content.type === 'summary' && workshop}
   <WorkshopSummary {screen} {workshop} {isWall} {notes} {foot} />
 {:else}
   <main>
     <PeopleButton />
     {@render notes()}
     <p class="entering" role="status">
-      {workshop
+      {content.type === 'unknownLesson'
         ? 'This page does not know the lesson of this room. Reload it.'
         : 'Joining the lesson…'}
     </p>

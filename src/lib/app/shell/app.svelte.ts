@@ -2,7 +2,8 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { parseCode, type SignalingError } from '#signaling/rules/messages.ts';
 import { keepVersion, peersOf } from '#runtime/room/entry/room-record.ts';
-import type { EnterNews, Visit } from '#runtime/room/entry/room-entry.ts';
+import type { EntryEvent } from '#runtime/room/entry/hall-entry.ts';
+import type { Visit } from '#runtime/room/entry/room-entry.ts';
 import type { PeerPlace } from '#runtime/room/entry/rendezvous.ts';
 import type { Invitation } from '#runtime/room/invitations.ts';
 import {
@@ -30,6 +31,7 @@ import {
   type RoomLink,
 } from '#ui/base/addresses/addresses.ts';
 import { leadsToHall } from '#ui/base/addresses/room-name.ts';
+import { hallSchemas, type HallView } from '#features/workshop/lessons/public-view.ts';
 import { seatFitting, seatNamed, seatOffers, seatOfRemote, seatToWatch } from './browser-seats.ts';
 import { FormerRoom } from './former-room.ts';
 import { setLastName } from '#ui/screens/entry/last-name.ts';
@@ -81,7 +83,7 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
   readonly #moves = new SerialQueue();
   /** Calls of {@link goHome} that wait for their turn. The address has left the room already. */
   #waysHome = 0;
-  #session: Stay | null = null;
+  #session: Stay<HallView> | null = null;
   #seat: Seat | null = null;
   /** The seat of the tab that this one was duplicated from. */
   #copied: MemberId | null = null;
@@ -348,6 +350,7 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
       rendezvous,
       wantsSeat,
       cameBackWiped,
+      hallSchemas,
       tab,
     };
     const expectsHall = leadsToHall(this.platform.href());
@@ -357,14 +360,17 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
       if (!code && session === this.#session) this.#trouble('problem', notLoaded);
       return code;
     };
-    const session: Stay = new Stay({ ...options, draft, expectsHall, loadMembers }, (news) => {
-      if (session === this.#session) this.#onEntryNews(news);
-    });
+    const session: Stay<HallView> = new Stay(
+      { ...options, draft, expectsHall, loadMembers },
+      (news) => {
+        if (session === this.#session) this.#onEntryNews(news);
+      },
+    );
     this.#session = session;
     await session.go();
   }
 
-  #onEntryNews(news: EnterNews): void {
+  #onEntryNews(news: EntryEvent<HallView>): void {
     switch (news.type) {
       case 'inside':
         this.#show(news.visit);

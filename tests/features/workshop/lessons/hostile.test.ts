@@ -13,12 +13,12 @@ import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import {
   lessonLimits,
   reportSchema,
-  voteSchema,
   workshopSchema,
   type ReplicaReport,
   type LessonReport,
   type LessonRun,
 } from '#features/workshop/lessons/messages.ts';
+import { voteSchema } from '#runtime/hall/content.ts';
 import { entered, firstRun } from '#features/workshop/lessons/moves.ts';
 import { otherWord, Words } from '#features/workshop/lessons/report.ts';
 import {

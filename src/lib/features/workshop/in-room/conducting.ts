@@ -23,10 +23,10 @@ import {
   type LessonRecord,
   type LessonReport,
   type LessonRun,
-  type Vote,
   type Voting,
   type Workshop,
 } from '#features/workshop/lessons/messages.ts';
+import type { Vote } from '#runtime/hall/content.ts';
 import {
   hasCards,
   isAsking,

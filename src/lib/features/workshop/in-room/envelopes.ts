@@ -20,9 +20,8 @@ import {
   roles,
   type LessonReport,
   type LessonRole,
-  type OwnVotes,
-  type Vote,
 } from '#features/workshop/lessons/messages.ts';
+import type { OwnVotes, Vote } from '#runtime/hall/content.ts';
 import type { Identity } from '#runtime/room/seats/identity.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 

@@ -5,8 +5,9 @@
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/client.ts';
 import { textSchema, type Frozen } from '#protocols/shared/contract/summary.ts';
+import { stageLooks } from '#ui/cluster/model/look.ts';
+import { jargon } from '#ui/cluster/wall/jargon.ts';
 import { placeSchema, routeSchema } from './agenda.ts';
-import { jargon } from './jargon.ts';
 import {
   bestSchema,
   lessonLimits,
@@ -15,12 +16,10 @@ import {
   progressSchema,
   recordSchema,
   type LessonRecord,
-  type OwnVotes,
 } from './messages.ts';
 import { realCaseSchema } from './real-case.ts';
+import type { HallContentSchemas, OwnVotes } from '#runtime/hall/content.ts';
 import { replaySchema, sceneSchema } from '#runtime/hall/scene.ts';
-
-export { ownVotesSchema, voteSchema, type OwnVotes, type Vote } from './messages.ts';
 
 const list = <S extends v.GenericSchema>(item: S, lengthMax: number) =>
   v.pipe(v.array(item), v.maxLength(lengthMax));
@@ -62,7 +61,7 @@ export const publicViewSchema = v.strictObject({
   steps: list(text, lessonLimits.stepsMax),
   /** Whether the screen must show nothing of the cluster. */
   isHidden: v.boolean(),
-  look: v.optional(v.picklist(['logs', 'decision', 'evidence', 'paper', 'sessions'])),
+  look: v.optional(v.picklist(stageLooks)),
   /** At a result: its picture, also if `isHidden`. While a step runs: `null`, but the live picture for the hall. */
   scene: v.nullable(sceneSchema),
   /** `null` except at a result. */
@@ -104,6 +103,12 @@ export const hallViewSchema = v.strictObject({
   ),
 });
 export type HallView = Frozen<v.InferOutput<typeof hallViewSchema>>;
+
+/** What a guest needs to check the broadcasts of its host. */
+export const hallSchemas: HallContentSchemas<HallView> = {
+  view: hallViewSchema,
+  progress: progressSchema,
+};
 
 /** So that the verdicts of a full agenda, in any script, fit into one frame to the hall. */
 const ownCharactersMax = 160;

@@ -5,7 +5,6 @@ import { codeVersionNow } from './src/lib/runtime/replay/code-version.ts';
 import { partsPlugin } from './src/lib/app/shell/vite-plugin.ts';
 import { embedPlugin } from './src/lib/app/embed/vite-plugin.ts';
 import { expandMedia } from './src/lib/ui/base/kit/styles/media.ts';
-import { translationPlugin } from './src/lib/ui/base/translation/vite-plugin.ts';
 import { apiPlugin } from './src/lib/runtime/sandbox/vite-plugin.ts';
 import { withoutReasonsPlugin } from './src/lib/runtime/tab/vite-plugin.ts';
 import { buildTarget } from './src/lib/runtime/version/browsers.mjs';
@@ -33,7 +32,6 @@ export default defineConfig({
     emptyServerPages,
     sveltekit(),
     signalingPlugin(),
-    translationPlugin(),
     embedPlugin(),
     partsPlugin(),
     apiPlugin(),
@@ -98,8 +96,6 @@ export default defineConfig({
       'uqr',
       'valibot',
     ],
-    // Plugins do not see pre-bundled packages, and the one for translation must.
-    exclude: ['svelte'],
   },
   // The protocol cores and the signaling schema lie outside src.
   server: { fs: { allow: ['protocols', 'signaling', 'src'] } },

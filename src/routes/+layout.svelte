@@ -1,9 +1,15 @@
 <script lang="ts">
-  import type { Snippet } from 'svelte';
+  import { onMount, tick, type Snippet } from 'svelte';
   import AppLoader from '#app/shell/AppLoader.svelte';
   import Upkeep from '#ui/base/upgrade/Upkeep.svelte';
 
   const { children }: { children: Snippet } = $props();
+
+  // SvelteKit tells screen readers each new title by changing one text node, which a translator would replace.
+  onMount(async () => {
+    await tick();
+    document.getElementById('svelte-announcer')?.setAttribute('translate', 'no');
+  });
 </script>
 
 <AppLoader {children} />

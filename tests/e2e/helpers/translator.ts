@@ -52,8 +52,9 @@ function mistakesOn(page: Page, verbatim: RegExp): Promise<string[]> {
       const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
       while (walker.nextNode()) {
         const { data, parentElement } = walker.currentNode as Text;
-        // The tooltips of a picture, and the titles and authors of sources, stay English.
-        if (parentElement?.closest('noscript, script, title, .paper, a[href^=http]')) continue;
+        // Tooltips of pictures, titles and authors of sources, and the title for screen readers stay English.
+        const english = 'noscript, script, title, .paper, a[href^=http], #svelte-announcer';
+        if (parentElement?.closest(english)) continue;
         const meaning = readBack(walker.currentNode);
         if (patterns.prose.test(data)) mistakes.push(`not translated: ${data}`);
         if (meaning !== data && patterns.verbatim.test(meaning))

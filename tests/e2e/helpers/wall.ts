@@ -64,7 +64,8 @@ function measure(pxMin: number): { faults: string[]; text: string } {
     if (element.closest('.unseen, dialog, title, #svelte-announcer')) continue;
     const px = pxOf(element);
     if (px === 0) continue;
-    texts.push(text);
+    // A name or a number in a slot of `Text` counts with the words around it.
+    texts.push(element.closest('[data-slot]')?.parentElement?.textContent ?? text);
     if (px < pxMin) faults.push(`${px.toFixed(1)} px: ${text}`);
     const range = new Range();
     range.selectNode(nodes.currentNode);

@@ -1,5 +1,6 @@
 <script lang="ts">
   import Wordmark from '#ui/base/kit/Wordmark.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** Fills a frame that has nothing to play. `why` is a sentence. */
   const { why }: { readonly why: string } = $props();
@@ -7,8 +8,8 @@
 
 <main>
   <h1 translate="no"><Wordmark /></h1>
-  <p>{why}</p>
-  <a class="button" href="#/">Open Synod</a>
+  <p><Text value={why} /></p>
+  <a class="button" href="#/"><Text value="Open Synod" /></a>
 </main>
 
 <style>

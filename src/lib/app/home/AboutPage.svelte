@@ -1,5 +1,6 @@
 <script lang="ts">
   import Page from '#ui/base/site/Page.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
 
   const sections = [
     {
@@ -78,12 +79,12 @@
 >
   {#each sections as { title, items } (title)}
     <section>
-      <h2>{title}</h2>
+      <h2><Text value={title} /></h2>
       <dl>
         {#each items as [name, text] (name)}
           <div>
-            <dt>{name}</dt>
-            <dd class="soft">{text}</dd>
+            <dt><Text value={name} /></dt>
+            <dd class="soft"><Text value={text} /></dd>
           </div>
         {/each}
       </dl>

@@ -1,5 +1,6 @@
 <script lang="ts">
   import ClusterSketch from '#ui/base/kit/ClusterSketch.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { featured } from './featured.ts';
 </script>
 
@@ -10,7 +11,7 @@
         <ClusterSketch {sketch} size={104} />
         <span class="stack tight">
           <span class="small soft" translate="no">{protocolTitle}</span>
-          <strong>{title}</strong>
+          <strong><Text value={title} /></strong>
         </span>
       </a>
     </li>

@@ -2,6 +2,7 @@
   import { galleries, type ScenarioLink } from '#ui/screens/alone/scenarios.ts';
   import { count } from '#ui/base/kit/words/amounts.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** The scenarios of all protocols, and the schedules of their planted bugs. */
   const all = galleries();
@@ -10,7 +11,9 @@
 {#snippet list(links: readonly ScenarioLink[])}
   <ul>
     {#each links as { href, title } (href)}
-      <li><a class="row spread" {href}>{title}<Icon name="later" size={16} /></a></li>
+      <li>
+        <a class="row spread" {href}><Text value={title} /><Icon name="later" size={16} /></a>
+      </li>
     {/each}
   </ul>
 {/snippet}
@@ -25,7 +28,9 @@
         {@render list(scenarios)}
         {#if bugs.length > 0}
           <details>
-            <summary class="soft">{count(bugs.length, 'classic mistake')} to watch</summary>
+            <summary class="soft">
+              <Text value="{count(bugs.length, 'classic mistake')} to watch" />
+            </summary>
             {@render list(bugs)}
           </details>
         {/if}

@@ -2,6 +2,7 @@
   import Card from '#ui/screens/entry/Card.svelte';
   import CodeForm from '#ui/screens/entry/CodeForm.svelte';
   import Page from '#ui/base/site/Page.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { afterFirstPaint } from './after-first-paint.ts';
   import ClusterCard from './cluster/ClusterCard.svelte';
   import FeaturedScenarios from './FeaturedScenarios.svelte';
@@ -23,8 +24,11 @@
         <h1><span>Crash your replica.</span> <span>Cut it off.</span> <span>Make it lie.</span></h1>
       </hgroup>
       <p class="claim soft">
-        Phones and browser tabs become one small database. Each holds a real copy, and they use
-        Raft, Paxos or PBFT to agree on every change. Break your copy, and watch what the others do.
+        <Text
+          value="Phones and browser tabs become one small database. Each holds a real copy, and
+          they use Raft, Paxos or PBFT to agree on every change. Break your copy, and watch what
+          the others do."
+        />
       </p>
       <div class="cluster"><ClusterCard /></div>
     </div>
@@ -82,7 +86,7 @@
         title="Your own Raft"
         text="About 150 lines, in five stages. The simulator shows a short run that breaks them."
       >
-        <a class="button" href="#/code">Write a Raft</a>
+        <a class="button" href="#/code"><Text value="Write a Raft" /></a>
       </Card>
       <Card
         icon="mask"

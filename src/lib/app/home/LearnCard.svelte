@@ -1,6 +1,7 @@
 <script lang="ts">
   import Card from '#ui/screens/entry/Card.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { readProgress } from '#features/workshop/ui/learn/progress.ts';
 
   /** The main button of the first page: the first lesson, or the one at which this person stopped. */
@@ -19,7 +20,7 @@
   title="Learn"
   text="Short lessons: guess what will happen, then try it. You need no account."
 >
-  <a class="button primary" {href}>{label}<Icon name="right" size={16} /></a>
+  <a class="button primary" {href}><Text value={label} /><Icon name="right" size={16} /></a>
 </Card>
 
 <style>

@@ -10,6 +10,7 @@
   import WorkshopSummary from '#features/workshop/ui/lessons/room/WorkshopSummary.svelte';
   import FreezeButton from '#ui/panels/facilitator/FreezeButton.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import PeopleButton from '#ui/panels/people/PeopleButton.svelte';
   import NotesButton from '#features/workshop/ui/remote/NotesButton.svelte';
   import RemoteButton from '#features/workshop/ui/remote/RemoteButton.svelte';
@@ -132,7 +133,7 @@
       <ConductorButtons {lead} desk={lead.desk} />
     {:else if lesson}
       <button type="button" onclick={() => conducting.takeOver()}>
-        Lead instead of {conductorName}
+        <Text value="Lead instead of {conductorName}" />
       </button>
     {/if}
   {:else if !isWall}
@@ -164,9 +165,11 @@
     <PeopleButton />
     {@render notes()}
     <p class="entering" role="status">
-      {workshop
-        ? 'This page does not know the lesson of this room. Reload it.'
-        : 'Joining the lesson…'}
+      <Text
+        value={workshop
+          ? 'This page does not know the lesson of this room. Reload it.'
+          : 'Joining the lesson…'}
+      />
     </p>
   </main>
 {/if}

@@ -6,6 +6,7 @@
   import { invitationToHall } from '#ui/base/addresses/room-name.ts';
   import HallPage from '#features/workshop/ui/hall/HallPage.svelte';
   import Title from '#ui/base/site/Title.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { getApp } from './context.ts';
 
   /** What a tab shows inside a room: the screen of a member, or the hall. Outside a room it shows nothing. */
@@ -45,8 +46,10 @@
 {:else if place.at === 'moving'}
   <Title title="Entering the room" />
   <p class="entering" role="status">
-    {place.to === 'hall'
-      ? 'Going back to the hall…'
-      : 'You leave the hall. This device connects to the others…'}
+    <Text
+      value={place.to === 'hall'
+        ? 'Going back to the hall…'
+        : 'You leave the hall. This device connects to the others…'}
+    />
   </p>
 {/if}

@@ -7,6 +7,7 @@
   import { lastName } from '#ui/screens/entry/last-name.ts';
   import { facilitatorIn, leadsToRemote, roomName } from '#ui/base/addresses/room-name.ts';
   import { addVerbatimName } from '#ui/base/translation/verbatim.ts';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** What a scanned link shows. It asks for the name at once; the room loads while its owner types. */
   const opening = getOpening();
@@ -50,5 +51,5 @@
   />
 {:else if isOnItsWay}
   <Title title="Entering the room" />
-  <p class="entering" role="status">{problem || 'Entering the room…'}</p>
+  <p class="entering" role="status"><Text value={problem || 'Entering the room…'} /></p>
 {/if}

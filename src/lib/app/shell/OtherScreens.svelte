@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import type { RoomScreen } from '#app/room/room-screen.svelte.ts';
   import type { TabScreens } from './tab-screens.svelte.ts';
   import TabMembers from './TabMembers.svelte';
@@ -23,7 +24,7 @@
       <button class="primary" type="button" onclick={onBack}>Back to the banks</button>
     {:else if lessons.isOn}
       <button class="primary" type="button" onclick={onBack}>Back to the lesson</button>
-      <p class="small">{lessons.view?.caption}</p>
+      <p class="small"><Text value={lessons.view?.caption} /></p>
     {:else if printer.order}
       <button class="primary" type="button" onclick={onBack}>Back to the printer</button>
     {:else}{@render toWall?.()}{/if}

@@ -34,6 +34,7 @@
   import Title from '#ui/base/site/Title.svelte';
   import Room from '#ui/screens/room/Room.svelte';
   import { roomHash } from '#ui/base/addresses/addresses.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import { getApp } from './context.ts';
   import BanksButton from '#features/banks/ui/BanksButton.svelte';
   import BanksScreen from '#features/banks/ui/BanksScreen.svelte';
@@ -258,7 +259,7 @@
             title={view.startDisabledBecause}
             onclick={lobby.start}
           >
-            Start {view.header.protocolTitle}
+            <Text value="Start {view.header.protocolTitle}" />
           </button>
         {/if}
       {/snippet}

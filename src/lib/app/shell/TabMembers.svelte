@@ -1,5 +1,6 @@
 <script lang="ts">
   import Choice from '#ui/base/kit/Choice.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { nameTag } from '#ui/cluster/model/foreign/tags.ts';
   import type { TabScreens } from './tab-screens.svelte.ts';
 
@@ -12,7 +13,7 @@
 
 {#if screens.all.length > 1}
   <nav class="row wrap" aria-label="Screens">
-    <span class="soft small">Choose one of {screens.all.length} screens:</span>
+    <span class="soft small"><Text value="Choose one of {screens.all.length} screens:" /></span>
     <Choice
       label="Whose screen"
       options={screens.all.map(({ session }) => screens.shown?.shown(nameTag(session.id)) ?? '')}

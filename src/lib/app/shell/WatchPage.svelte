@@ -5,6 +5,7 @@
   import NoticePage from '#ui/base/site/NoticePage.svelte';
   import Title from '#ui/base/site/Title.svelte';
   import { founderIn, placeIn } from '#ui/base/addresses/addresses.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import { getApp } from './context.ts';
   import Inside from './Inside.svelte';
 
@@ -26,5 +27,5 @@
   />
 {:else if app.place.at === 'home' || app.place.at === 'entering'}
   <Title title="Entering the room" />
-  <p class="entering" role="status">{app.problem || 'Entering the room…'}</p>
+  <p class="entering" role="status"><Text value={app.problem || 'Entering the room…'} /></p>
 {/if}

@@ -1,43 +1,39 @@
 <script lang="ts">
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import type { SampleState } from './sample.ts';
 
-  /** Each way in which Svelte holds on to a text node, inside a sentence. */
+  /** Each kind of markup that the rules allow. */
   const { shown }: { readonly shown: { readonly current: SampleState } } = $props();
   const { name, seconds, words, isOn, kind } = $derived(shown.current);
+  const role = $derived(isOn ? 'leader' : 'follower');
 </script>
 
-{#snippet phrase(text: string)}then {text} follows{/snippet}
+{#snippet phrase(text: string)}<Text value="then {text} follows" />{/snippet}
 
-<p>In {seconds} s, {name} does it.</p>
-<p>The term <b>{kind}</b> ends, <i>{words[0]}</i> and <span translate="no">{name}</span> stay.</p>
+<p><Text value="In {seconds} s, {name} does it." /></p>
+<p>The term <b><Text value={kind} /></b> ends, <i>and</i> <Text value={name} /> stays.</p>
+<p><Text value="Only" /> <span translate="no">{name}</span>, <i><Text value={words[0]} /></i>.</p>
 <p>
-  {#if isOn}It runs{:else if kind === 'slow'}It is {kind}{/if}{#if !isOn}, alas{/if} today.
+  {#if isOn}<span>It runs</span>{:else if kind === 'slow'}<Text value="It is {kind}" />{/if}
+  <Text value="today." />
 </p>
 <p>
-  {#each words as word (word)}{word},
-  {:else}Nothing{/each}
+  {#each words as word (word)}<em><Text value={word} /></em>,
+  {:else}<Text value="Nothing" />{/each}
 </p>
-<p>
-  They are {#each words as word (word)}<em>{word}</em> or
-  {/each} none.
-</p>
-<p>
-  {#key kind}All is {kind}{/key}; {@render phrase(words.join(' '))}.
-</p>
-<p>
-  {isOn ? '' : 'Off: '}<span>
-    now <strong>{seconds}</strong>
-    {#if isOn}left{/if}
-  </span>
-</p>
-<p><Explained text="{name} is the {isOn ? 'leader' : 'follower'} of {words.join(', ')}." /></p>
+{#key kind}<p>All is {kind}, <em>very {kind}</em>.</p>{/key}
+<p>{@render phrase(words.join(' '))}.</p>
+<p>Now <Explained text="{name} is the {role} of {words.join(', ')} for {seconds} s." /></p>
 <div>
-  Loose text
-  {#each words as word (word)}<p>{word} waits</p>
-    for {name}{/each}
-  <button type="button">{isOn ? 'Crash' : 'Restart'}</button>
+  {#each words as word (word)}<p><Text value="{word} waits" /></p>
+    <Text value="for {name}" />{/each}
+  <button type="button"><Text value={isOn ? 'Crash' : 'Restart'} /></button>
+  <button type="button"><Icon name={isOn ? 'check' : 'copy'} /> Copy</button>
 </div>
 <select>
-  {#each words as word (word)}<option value={word}>{word} is {kind}</option>{/each}
+  {#each words as word (word)}
+    {#key kind}<option value={word}>It is {kind}</option>{/key}
+  {/each}
 </select>

@@ -1,4 +1,4 @@
-/** One component is drawn twice: under a translator, and out of its reach. Both must say the same. */
+/** A component that keeps the rules is drawn twice: under a translator, and out of its reach. Both must say the same. */
 import fc from 'fast-check';
 import { flushSync, mount, unmount } from 'svelte';
 import { fromStore, writable } from 'svelte/store';
@@ -23,9 +23,6 @@ const changes = fc.record(
   { requiredKeys: [] },
 );
 
-/** Sentences are drawn in a microtask, which another may ask for. */
-const drawn = (): Promise<void> => Promise.resolve().then(() => Promise.resolve());
-
 function drawTwice(engine: Engine) {
   const shown = fromStore(writable(first));
   const foreign = document.createElement('div');
@@ -35,10 +32,9 @@ function drawTwice(engine: Engine) {
   const samples = [foreign, plain].map((target) => mount(Sample, { target, props: { shown } }));
   flushSync();
   const translator = startTranslator(engine, foreign);
-  async function change(news: Partial<SampleState>): Promise<void> {
+  function change(news: Partial<SampleState>): void {
     shown.current = { ...shown.current, ...news };
     flushSync();
-    await drawn();
   }
   async function close(): Promise<void> {
     translator.stop();
@@ -60,7 +56,7 @@ describe.each(engines)('under the translator of %s', (engine) => {
       const { foreign, plain, translator, change, close } = drawTwice(engine);
       try {
         for (const [news, isAnswered] of all) {
-          await change(news);
+          change(news);
           if (isAnswered) translator.translate();
           expect(readBack(foreign)).toBe(plain.textContent);
         }
@@ -76,31 +72,16 @@ describe.each(engines)('under the translator of %s', (engine) => {
 
   test('a sentence that counts seconds is not translated again for each', async () => {
     const { foreign, translator, change, close } = drawTwice(engine);
-    await change({ seconds: 29 });
+    change({ seconds: 29 });
     translator.translate();
     const before = translator.given.length;
     for (const seconds of [28, 9, 1]) {
-      await change({ seconds });
+      change({ seconds });
       translator.translate();
     }
     expect(readBack(foreign)).toContain('In 1 s, Rose does it.');
+    expect(readBack(foreign)).toContain('for 1 s.');
     expect(translator.given.slice(before)).toEqual([]);
     await close();
   });
-});
-
-test('Chrome does not get the same words again and again', async () => {
-  const { foreign, plain, translator, change, close } = drawTwice('Chrome');
-  async function alternate(): Promise<void> {
-    for (const isOn of [false, true]) {
-      await change({ isOn });
-      translator.translate();
-      expect(readBack(foreign)).toBe(plain.textContent);
-    }
-  }
-  await alternate();
-  const before = translator.given.length;
-  await alternate();
-  expect(translator.given.slice(before)).toEqual([]);
-  await close();
 });

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { describeCommand } from '#protocols/shared/contract/command-text.ts';
   import { eraColour } from '#ui/base/kit/colours.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import type { EntryView } from './cluster.ts';
 
@@ -17,9 +18,11 @@
         <code class="ellipsis" translate="no">{describeCommand(command).replace(/^put /, '')}</code>
         <span class="row">
           {#each copies as has, i (i)}<i class:has></i>{/each}
-          <span class="unseen">{copies.filter(Boolean).length} of {copies.length} copies,</span>
+          <span class="unseen">
+            <Text value="{copies.filter(Boolean).length} of {copies.length} copies," />
+          </span>
           <span class="word {isCommitted ? 'tone-ok' : 'tone-unknown'}">
-            {isCommitted ? 'done' : 'waits'}
+            <Text value={isCommitted ? 'done' : 'waits'} />
           </span>
         </span>
       </li>

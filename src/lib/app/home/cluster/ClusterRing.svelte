@@ -1,6 +1,7 @@
 <script lang="ts">
   import { prefersReducedMotion } from 'svelte/motion';
   import { MediaQuery } from 'svelte/reactivity';
+  import Text from '#ui/base/translation/Text.svelte';
   import { isGone, type SeatView } from '#ui/cluster/model/seat.ts';
   import { standing } from '#ui/cluster/model/seat-words.ts';
   import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
@@ -75,7 +76,9 @@
         onclick={() => toggle(seat)}
       ></button>
       {#if i === 0 && hint !== ''}
-        <p class="small" style:left="{place.x + radius + 18}px" style:top="{place.y}px">{hint}</p>
+        <p class="small" style:left="{place.x + radius + 18}px" style:top="{place.y}px">
+          <Text value={hint} />
+        </p>
       {/if}
     {/each}
   {/if}

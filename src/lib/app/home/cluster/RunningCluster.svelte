@@ -1,5 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { setRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import { clusterProtocol, type Cluster } from './cluster.ts';
   import ClusterLog from './ClusterLog.svelte';
@@ -39,10 +40,10 @@
 
 <div class="state">
   <p class="row" role="status">
-    <i class="tone-{view.state.tone}"></i><strong>{view.state.text}</strong>
+    <i class="tone-{view.state.tone}"></i><strong><Text value={view.state.text} /></strong>
   </p>
   <p class="note small soft ellipsis">
-    {player.isResting ? 'It rests until you move.' : 'Real Raft, simulated here.'}
+    <Text value={player.isResting ? 'It rests until you move.' : 'Real Raft, simulated here.'} />
   </p>
 </div>
 <div {@attach watch}>

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { sceneIn } from '#features/banks/device/game.ts';
   import Choice from '#ui/base/kit/Choice.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import type { BanksAlone } from './alone.svelte.ts';
   import BankInside from './BankInside.svelte';
   import BanksPicture from './BanksPicture.svelte';
@@ -25,7 +26,7 @@
 </script>
 
 <section class="stack" aria-label="Now">
-  <h2>{sceneWords(view).title}</h2>
+  <h2><Text value={sceneWords(view).title} /></h2>
   <SceneCaption {table} />
 </section>
 <div class="table" class:plays={kind === 'play'}>

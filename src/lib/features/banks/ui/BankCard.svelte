@@ -3,6 +3,7 @@
   import { protocolNamed, roomProtocolNames } from '#protocols/registry.ts';
   import { amount } from '#features/banks/device/game.ts';
   import { count } from '#ui/base/kit/words/amounts.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import { bankNames, signed, type BanksView } from './view.ts';
 
   /** One bank: its replicas, and each account as a stack of coins. Held coins hover above their stack. */
@@ -28,7 +29,7 @@
 </script>
 
 <div class="bank" role="group" aria-label={bankNames[bank]}>
-  <h2>{bankNames[bank]}</h2>
+  <h2><Text value={bankNames[bank]} /></h2>
   <p class="cluster soft">
     {#if cluster}
       {#if protocol}<span translate="no">{protocolNamed(protocol).title}</span>{/if}
@@ -36,7 +37,7 @@
         {#each { length: cluster.seats }, seat}<i class:leads={seat === cluster.leader}></i>{/each}
       </span>
       {#if cluster.leader === null}<span class="tone-unknown">no leader</span>{/if}
-    {:else}not open{/if}
+    {:else}<Text value="not open" />{/if}
   </p>
   <ul class:named={isNamed}>
     {#each accounts as { number, balance, hold } (number)}
@@ -45,18 +46,23 @@
           {#each { length: coinsOf(balance) }}<i></i>{/each}
           {#if hold}
             <b class="hold number">
-              <span class:unseen={!isNamed}>{signed(hold.amount)} held</span>
+              <span class:unseen={!isNamed}><Text value="{signed(hold.amount)} held" /></span>
             </b>
           {/if}
         </span>
         <span class="owner" class:unseen={!isNamed} translate="no">{view.names[number]}</span>
-        <strong class="number" class:unseen={!isNamed}>{balance ?? 'damaged'}</strong>
+        <strong class="number" class:unseen={!isNamed}>
+          <Text value={balance ?? 'damaged'} />
+        </strong>
       </li>
     {/each}
   </ul>
   {#if !isNamed}
     <p class="soft">
-      {count(accounts.length, 'account')}, {accounts.filter(({ hold }) => hold).length} held
+      <Text
+        value="{count(accounts.length, 'account')}, {accounts.filter(({ hold }) => hold).length}
+        held"
+      />
     </p>
   {/if}
 </div>

@@ -2,6 +2,7 @@
   import { banks, type Bank } from '#features/banks/program/texts.ts';
   import { sceneIn } from '#features/banks/device/game.ts';
   import Choice from '#ui/base/kit/Choice.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import type { BanksAlone } from './alone.svelte.ts';
   import { bankNames } from './view.ts';
 
@@ -30,9 +31,9 @@
     <ul class="small" aria-label="Replicas">
       {#each replicas as { isLeader, committed }, i (i)}
         <li>
-          Replica {i + 1}{#if isLeader}, <strong>leader</strong>{/if}:
+          <Text value="Replica {i + 1}" />{#if isLeader}, <strong>leader</strong>{/if}:
           {#if committed === null}<span class="tone-fail">crashed</span>
-          {:else}<span class="soft number">committed up to {committed}</span>{/if}
+          {:else}<span class="soft number"><Text value="committed up to {committed}" /></span>{/if}
         </li>
       {/each}
     </ul>
@@ -47,7 +48,7 @@
     <p class="soft small">The last writes in its log. The entries between them are mostly reads.</p>
     <ul class="log small" aria-label="Last writes">
       {#each lines as { index, text }, i (i)}
-        <li><span class="soft number">{index}</span> {text}</li>
+        <li><span class="soft number"><Text value={index} /></span> <Text value={text} /></li>
       {:else}<li>Nobody has written to these accounts yet.</li>{/each}
     </ul>
   </div>

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { protocolNamed } from '#protocols/registry.ts';
   import GamePage from '#ui/base/site/GamePage.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { BanksAlone } from './alone.svelte.ts';
   import AloneTable from './AloneTable.svelte';
   import ProtocolChoices from './ProtocolChoices.svelte';
@@ -22,9 +23,13 @@
   {#snippet table(game)}<AloneTable table={game} />{/snippet}
   {#snippet choices()}<ProtocolChoices bind:chosen={protocols} />{/snippet}
   {#snippet about()}
-    Both clusters are simulated in this page; another protocol starts the step again. In Spanner and
-    CockroachDB a server coordinates a transfer. Here the payer’s phone does, so that you can stop
-    it. To play with at least four others, <a href="#/rooms">start a room</a> and press
-    <em>Two banks</em> in its lobby.
+    <Text
+      value="Both clusters are simulated in this page; another protocol starts the step again. In
+      Spanner and CockroachDB a server coordinates a transfer. Here the payer’s phone does, so that
+      you can stop it. To play with at least four others,"
+    /> <a href="#/rooms">start a room</a>
+    <Text value="and press" />
+    <em>Two banks</em>
+    <Text value="in its lobby." />
   {/snippet}
 </GamePage>

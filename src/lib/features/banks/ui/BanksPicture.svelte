@@ -3,6 +3,7 @@
   import { totalOf } from '#features/banks/device/board.ts';
   import { sceneIn } from '#features/banks/device/game.ts';
   import { duration } from '#ui/base/kit/words/durations.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import BankCard from './BankCard.svelte';
   import Threads from './Threads.svelte';
   import { transferStates, type BanksView } from './view.ts';
@@ -35,24 +36,30 @@
   <div class="between">
     <dl>
       <div>
-        <dt>{isWrong ? 'Audited sum: wrong' : 'Audited sum'}</dt>
-        <dd class="number" class:tone-fail={isWrong}>{sum ?? '…'}</dd>
+        <dt><Text value={isWrong ? 'Audited sum: wrong' : 'Audited sum'} /></dt>
+        <dd class="number" class:tone-fail={isWrong}><Text value={sum ?? '…'} /></dd>
       </div>
       <div class="soft">
         <dt>Newest balances</dt>
-        <dd class="number">{totalOf(board.accounts.map(({ balance }) => balance))}</dd>
+        <dd class="number">
+          <Text value={totalOf(board.accounts.map(({ balance }) => balance))} />
+        </dd>
       </div>
     </dl>
     {#if isWaiting}
-      <p class="tone-unknown">The next audit has waited {duration(runningMs)}.</p>
+      <p class="tone-unknown"><Text value="The next audit has waited {duration(runningMs)}." /></p>
     {:else if sum === null && epsilonMs >= 1_000}
-      <p class="soft">With these clocks, an audit waits {duration(2 * epsilonMs)}.</p>
+      <p class="soft">
+        <Text value="With these clocks, an audit waits {duration(2 * epsilonMs)}." />
+      </p>
     {/if}
     <ul aria-label="Last transfers">
       {#each lastTransfers as { from, to, state }, i (i)}
         <li>
           <span translate="no">{names[from]} → {names[to]}</span>:
-          <span class={state === 'paid' ? 'tone-ok' : 'tone-unknown'}>{transferStates[state]}</span>
+          <span class={state === 'paid' ? 'tone-ok' : 'tone-unknown'}>
+            <Text value={transferStates[state]} />
+          </span>
         </li>
       {/each}
     </ul>

@@ -3,6 +3,7 @@
   import { sceneIn } from '#features/banks/device/game.ts';
   import ConfirmButton from '#ui/base/kit/ConfirmButton.svelte';
   import { media } from '#ui/base/kit/styles/media.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import PeopleButton from '#ui/panels/people/PeopleButton.svelte';
   import Slide from '#ui/cluster/stage/Slide.svelte';
   import BanksPicture from './BanksPicture.svelte';
@@ -30,7 +31,7 @@
 <Slide {isWall} {...isWall && { caption: words }}>
   {#snippet head()}
     <h1>Two banks</h1>
-    <p class="soft">{sceneWords(view).title}</p>
+    <p class="soft"><Text value={sceneWords(view).title} /></p>
   {/snippet}
   {#if isWall}
     <BanksPicture {view} isWall />

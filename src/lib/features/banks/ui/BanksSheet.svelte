@@ -3,6 +3,7 @@
   import { bankingLimits } from '#features/banks/device/messages.ts';
   import type { Orders } from '#ui/panels/facilitator/orders.ts';
   import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import type { SplitView } from '#ui/screens/lobby/split.ts';
   import ProtocolChoices from './ProtocolChoices.svelte';
   import type { Offered } from './view.ts';
@@ -36,5 +37,5 @@
   <button class="primary" type="button" disabled={split.disabledBecause !== null} onclick={open}>
     Open the banks
   </button>
-  {#if split.disabledBecause}<p role="status">{split.disabledBecause}</p>{/if}
+  {#if split.disabledBecause}<p role="status"><Text value={split.disabledBecause} /></p>{/if}
 </Sheet>

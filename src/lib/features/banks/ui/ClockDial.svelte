@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import { honestSkew } from '#features/banks/device/game.ts';
   import { clockSentence, type PhoneView } from './view.ts';
 
@@ -34,7 +35,7 @@
       />
     </label>
   {/if}
-  <p class="small soft">{sentence}</p>
+  <p class="small soft"><Text value={sentence} /></p>
 </div>
 
 <style>

@@ -4,6 +4,7 @@
   import Choice from '#ui/base/kit/Choice.svelte';
   import { duration } from '#ui/base/kit/words/durations.ts';
   import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { turnScene, presenceOf, type BanksTable } from './view.ts';
 
   /** Moves the game on. After the rounds, it has the switches. */
@@ -42,14 +43,14 @@
 {/if}
 {#if kind === 'play' && (!isAlone || round === null)}
   <button class="quiet" type="button" onclick={toggleAutomatic}>
-    {game.isAutomatic ? 'Let people press' : 'Press for everybody'}
+    <Text value={game.isAutomatic ? 'Let people press' : 'Press for everybody'} />
   </button>
 {/if}
 {#if round === null}
   <button type="button" aria-haspopup="dialog" onclick={() => (isSetting = true)}>Rules</button>
 {:else}
   <button class="primary" type="button" onclick={() => turnScene(table, 'next')}>
-    {nextWords}
+    <Text value={nextWords} />
   </button>
 {/if}
 

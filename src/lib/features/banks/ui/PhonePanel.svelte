@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import { bankOf } from '#features/banks/program/texts.ts';
   import { amount, sceneIn } from '#features/banks/device/game.ts';
   import ClockDial from './ClockDial.svelte';
@@ -32,13 +33,19 @@
 
 <section class="stack" aria-label="Your account">
   <p class="row spread">
-    <span>You are <strong translate="no">{names[self]}</strong>, {bankNames[bankOf(self)]}</span>
-    <strong class="balance number">{board.accounts[self]?.balance ?? 'damaged'}</strong>
+    <span>
+      <Text value="You are" /> <strong translate="no">{names[self]}</strong><Text
+        value=", {bankNames[bankOf(self)]}"
+      />
+    </span>
+    <strong class="balance number">
+      <Text value={board.accounts[self]?.balance ?? 'damaged'} />
+    </strong>
   </p>
   {#if cues.length === 0}
     <div class="pay">
       <button class="primary" type="button" disabled={!mayPay} onclick={pay}>
-        Pay {amount} to
+        <Text value="Pay {amount} to" />
       </button>
       <select aria-label="Payee" translate="no" bind:value={() => payee, (to) => (chosen = to)}>
         {#each others as account (account)}<option value={account}>{names[account]}</option>{/each}
@@ -54,7 +61,9 @@
   {:else if hasPaid && !transfer}
     <p>You have had your turn. The reload ended your teller.</p>
   {:else if cue !== cues[0]}
-    {#if !transfer}<p>Your phone pays by itself, right after {names[game.cast[0]]}.</p>{/if}
+    {#if !transfer}<p>
+        <Text value="Your phone pays by itself, right after {names[game.cast[0]]}." />
+      </p>{/if}
   {:else if !transfer}
     <button
       class="primary"
@@ -62,16 +71,21 @@
       disabled={!mayPay}
       onclick={() => table.press((own) => own.payOnCue())}
     >
-      <span>Pay {amount} to <span translate="no">{names[game.cast[cue.payee] ?? 0]}</span></span>
+      <span>
+        <Text value="Pay {amount} to" />
+        <span translate="no">{names[game.cast[cue.payee] ?? 0]}</span>
+      </span>
     </button>
   {/if}
   {#if cues.length === 0 || cue}
     <ol aria-label="Steps of your transfer">
       {#each lampsOf(transfer) as { word, state }, i (i)}
-        <li data-state={state}><i></i>{word}<span class="unseen">: {state}</span></li>
+        <li data-state={state}>
+          <i></i><Text value={word} /><span class="unseen"><Text value=": {state}" /></span>
+        </li>
       {/each}
     </ol>
-    <p role="status">{transfer ? transferSentence(transfer, names) : ''}</p>
+    <p role="status"><Text value={transfer ? transferSentence(transfer, names) : ''} /></p>
   {/if}
   {#if transfer && !transfer.hasEnded && (isFree || transfer.isStopped)}
     <div class="wrap">

@@ -2,6 +2,7 @@
   import { banks } from '#features/banks/program/texts.ts';
   import { protocolNamed } from '#protocols/registry.ts';
   import Choice from '#ui/base/kit/Choice.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { bankNames, offered, type Offered } from './view.ts';
 
   /** Each bank may run another protocol. */
@@ -13,7 +14,7 @@
 
 {#each banks as bank (bank)}
   <div class="row wrap">
-    <span class="soft">{bankNames[bank]} runs</span>
+    <span class="soft"><Text value="{bankNames[bank]} runs" /></span>
     <div translate="no">
       <Choice
         label="Protocol of {bankNames[bank]}"

@@ -3,6 +3,7 @@
   import { count } from '#ui/base/kit/words/amounts.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import { setSubject } from '#ui/base/kit/glossary/subject.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import { bankDictionary } from './glossary.ts';
   import { sceneWords } from './rounds.ts';
   import { troubleOf, type BanksTable } from './view.ts';
@@ -28,14 +29,15 @@
 <div class="stack tight">
   {#if round && kind === 'verdict'}
     <p class="strong">
-      {round.question}
-      {round.answers[round.right]}.
+      <Text value="{round.question} {round.answers[round.right]}." />
       {#if own !== null}
         <span class={own === round.right ? 'tone-ok' : 'tone-unknown'}>
-          {own === round.right ? 'You were right.' : `You said: “${round.answers[own]}”.`}
+          <Text
+            value={own === round.right ? 'You were right.' : `You said: “${round.answers[own]}”.`}
+          />
         </span>
       {:else if voted > 0}
-        <span class="soft">{votes[round.right]} of {voted} said so.</span>
+        <span class="soft"><Text value="{votes[round.right]} of {voted} said so." /></span>
       {/if}
     </p>
   {/if}
@@ -50,14 +52,16 @@
             aria-pressed={own === i}
             onclick={() => vote(i)}
           >
-            {answer}
+            <Text value={answer} />
           </button>
-        {:else}<p class="answer">{answer}</p>{/if}
+        {:else}<p class="answer"><Text value={answer} /></p>{/if}
       {/each}
     </div>
-    {#if !view.isAlone}<p class="soft">{count(voted, 'prediction')} so far.</p>{/if}
+    {#if !view.isAlone}<p class="soft">
+        <Text value="{count(voted, 'prediction')} so far." />
+      </p>{/if}
   {/if}
-  <p class="strong" class:changing={kind === 'play'} role="status">{status}</p>
+  <p class="strong" class:changing={kind === 'play'} role="status"><Text value={status} /></p>
 </div>
 
 <style>

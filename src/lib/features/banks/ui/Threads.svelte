@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import { crossingsOf, paidOf } from '#features/banks/device/board.ts';
   import type { BanksView } from './view.ts';
 
@@ -16,7 +17,7 @@
 </script>
 
 {#snippet line(label: string, transfers: typeof happened)}
-  <span class="soft">{label}</span>
+  <span class="soft"><Text value={label} /></span>
   <ol aria-label={label}>
     {#each transfers as transfer, i (i)}
       <li class:tone-fail={crossed.has(transfer)} translate="no">{view.names[transfer.from]}</li>

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import { printingLimits, type PrinterBoard } from '#features/printer/device/messages.ts';
   import { fillOfPerson, overlapsOf, type PrintingPeople } from './view.ts';
 
@@ -22,8 +23,8 @@
 
 <section aria-label="Who believes that they hold the lock">
   <h2>
-    Who believes that they hold the lock
-    <span class="soft">last {barMs / 1_000} s</span>
+    <Text value="Who believes that they hold the lock" />
+    <span class="soft"><Text value="last {barMs / 1_000} s" /></span>
     {#if rows.some(({ overlaps }) => overlaps.length > 0)}
       <span class="tone-fail">Striped: two at once</span>
     {/if}
@@ -34,7 +35,11 @@
       {#each spans as span, i (i)}<span style={place(span)}></span>{/each}
       {#each overlaps as span, i (i)}<span class="overlap" style={place(span)}></span>{/each}
       <span class="unseen">
-        {spans.at(-1)?.[1] === 0 ? 'now' : 'earlier'}{overlaps.length > 0 ? ', not alone' : ''}
+        <Text
+          value="{spans.at(-1)?.[1] === 0 ? 'now' : 'earlier'}{overlaps.length > 0
+            ? ', not alone'
+            : ''}"
+        />
       </span>
     </span>
   {:else}

@@ -7,6 +7,7 @@
   import Fold from '#ui/base/kit/Fold.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
   import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { rateWords } from '#ui/cluster/model/seat-words.ts';
   import Sessions from './Sessions.svelte';
   import { deskSentences, eventWords, type DeskActions, type PrintingPeople } from './view.ts';
@@ -69,10 +70,10 @@
     aria-disabled={isBusy}
     onclick={onPrint}
   >
-    {phase === 'waiting' ? 'Stop waiting' : 'Print my page'}
+    <Text value={phase === 'waiting' ? 'Stop waiting' : 'Print my page'} />
   </button>
   <button class="lever" class:primary={lever === 'asleep'} type="button" onclick={onLever}>
-    <Icon name={lever === 'off' ? 'pause' : 'play'} />{leverWords[lever]}
+    <Icon name={lever === 'off' ? 'pause' : 'play'} /><Text value={leverWords[lever]} />
   </button>
   <Fold
     title="More"
@@ -96,11 +97,14 @@
           />
         </p>
         <Sessions title="Here, by your watch" here={watch.here} {people} />
-        <p class="soft number">It has heard the log up to entry {watch.index}.</p>
+        <p class="soft number"><Text value="It has heard the log up to entry {watch.index}." /></p>
         <ScrollRegion label="What your watch has heard">
           <ol class="heard">
             {#each watch.heard.toReversed() as event, i (i)}
-              <li><span class="soft number">{event.index}</span> {eventWords(event, people)}</li>
+              <li>
+                <span class="soft number"><Text value={event.index} /></span>
+                <Text value={eventWords(event, people)} />
+              </li>
             {/each}
           </ol>
         </ScrollRegion>

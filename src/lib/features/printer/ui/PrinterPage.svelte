@@ -4,6 +4,7 @@
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import { setSubject } from '#ui/base/kit/glossary/subject.ts';
   import GamePage from '#ui/base/site/GamePage.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { PrinterAlone } from './alone.svelte.ts';
   import PrinterTable from './PrinterTable.svelte';
 
@@ -40,8 +41,10 @@
     <Explained
       text="The lock is one key, and each change of it is a cas, as in Kubernetes. A ticket is what others call a fencing token. In etcd and ZooKeeper the leader ends a lease; here the waiter does."
     />
-    The lessons <a href="#/lessons/who-has-the-printer">Who has the printer?</a> and
-    <a href="#/lessons/who-is-here">Who is here?</a> go through it step by step. In
-    <a href="#/rooms">a room</a>, everybody prints from their own phone.
+    <Text value="The lessons" /> <a href="#/lessons/who-has-the-printer">Who has the printer?</a>
+    <Text value="and" />
+    <a href="#/lessons/who-is-here">Who is here?</a>
+    <Text value="go through it step by step. In" />
+    <a href="#/rooms">a room</a><Text value=", everybody prints from their own phone." />
   {/snippet}
 </GamePage>

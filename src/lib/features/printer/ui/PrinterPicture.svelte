@@ -2,6 +2,7 @@
   import type { MemberId } from '#protocols/shared/contract/ids.ts';
   import type { PrinterBoard } from '#features/printer/device/messages.ts';
   import { fit } from '#ui/base/kit/fit.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import PaperRoll from '#ui/cluster/scene/PaperRoll.svelte';
   import BeliefBars from './BeliefBars.svelte';
   import Sessions from './Sessions.svelte';
@@ -25,9 +26,9 @@
 
 <div class="printer" class:wall={isWall} class:names={only === 'sessions'} {@attach isWall && fit}>
   {#if only !== 'sessions'}
-    {#if ignored}<p class="tone-fail" role="alert">{ignored}</p>{/if}
+    {#if ignored}<p class="tone-fail" role="alert"><Text value={ignored} /></p>{/if}
     <PaperRoll {paper} />
-    <p class="waiting number">{waiting}</p>
+    <p class="waiting number"><Text value={waiting} /></p>
   {/if}
   <div class="below">
     {#if !only || board.beliefs.length > 0}<BeliefBars beliefs={board.beliefs} {people} />{/if}

@@ -5,6 +5,7 @@
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import { setSubject } from '#ui/base/kit/glossary/subject.ts';
   import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import Slide from '#ui/cluster/stage/Slide.svelte';
   import DeskPanel from './DeskPanel.svelte';
   import PrinterPicture from './PrinterPicture.svelte';
@@ -59,7 +60,7 @@
 <Slide {isWall} {notes}>
   {#snippet head()}
     <h1>The printer</h1>
-    <p class="soft">· {guardWords[switches.guard].title}</p>
+    <p class="soft"><Text value="· {guardWords[switches.guard].title}" /></p>
     {@render corner()}
   {/snippet}
   {#if isWall}
@@ -67,17 +68,16 @@
   {:else}
     <div class="both">
       <div class="desk">
-        {#if problem}<p class="tone-fail" aria-hidden="true">{problem}</p>{/if}
+        {#if problem}<p class="tone-fail" aria-hidden="true"><Text value={problem} /></p>{/if}
         {#if desk}<DeskPanel {desk} {people} {rate} {actions} />{/if}
       </div>
       <PrinterPicture {board} {people} />
     </div>
   {/if}
   {#snippet caption()}
-    <p class="now" role="status">{problem || headline}</p>
+    <p class="now" role="status"><Text value={problem || headline} /></p>
     <p>
-      {paperSentence(board)}
-      {late}
+      <Text value="{paperSentence(board)} {late}" />
       <span class="soft"><Explained text={guardWords[switches.guard].text} /></span>
     </p>
   {/snippet}
@@ -96,9 +96,11 @@
     <PrinterSwitches {switches} onChange={orders.switchPrinter} />
     <div class="wrap">
       <button type="button" onclick={() => orders.openPrinter(switches.guard)}>
-        {printer.order?.tab === session.id
-          ? 'Start again with new paper'
-          : 'Move the printer to this tab'}
+        <Text
+          value={printer.order?.tab === session.id
+            ? 'Start again with new paper'
+            : 'Move the printer to this tab'}
+        />
       </button>
       <button type="button" onclick={orders.closePrinter}>Put the printer away</button>
     </div>

@@ -1,6 +1,7 @@
 <script lang="ts">
   import Choice from '#ui/base/kit/Choice.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import type { PrinterAlone } from './alone.svelte.ts';
   import DeskPanel from './DeskPanel.svelte';
   import PrinterPicture from './PrinterPicture.svelte';
@@ -20,10 +21,10 @@
 </script>
 
 <div class="table">
-  <p class="hint surface" aria-live="polite"><strong>Next:</strong> {hint}</p>
+  <p class="hint surface" aria-live="polite"><strong>Next:</strong> <Text value={hint} /></p>
   <div class="phone surface stack">
-    <div class="whose row" translate="no">
-      <span class="soft small" translate="yes" aria-hidden="true">Phone of</span>
+    <div class="whose row">
+      <span class="soft small" aria-hidden="true">Phone of</span>
       <Choice
         label="Whose phone"
         options={people.seats.map(people.nameOf)}
@@ -34,12 +35,14 @@
     {#if desk}<DeskPanel {desk} {people} {rate} actions={alone}>
         <div class="wrap">
           <button class="compact" type="button" onclick={() => alone.togglePause()}>
-            <Icon name={desk?.isPaused ? 'play' : 'pause'} />{desk?.isPaused
-              ? 'Wake the device'
-              : 'Pause the device'}
+            <Icon name={desk?.isPaused ? 'play' : 'pause'} /><Text
+              value={desk?.isPaused ? 'Wake the device' : 'Pause the device'}
+            />
           </button>
           <button class="compact" type="button" onclick={() => alone.toggleCut()}>
-            <Icon name={isCutOff ? 'heal' : 'cut'} />{isCutOff ? 'Heal the links' : 'Cut off'}
+            <Icon name={isCutOff ? 'heal' : 'cut'} /><Text
+              value={isCutOff ? 'Heal the links' : 'Cut off'}
+            />
           </button>
         </div>
       </DeskPanel>{/if}
@@ -48,9 +51,8 @@
     <PrinterPicture {board} {people} />
     <div class="row spread">
       <p role="status">
-        <strong>{holdersSentence(board, people)}</strong>
-        {paperSentence(board)}
-        {lateLineSentence(board, people)}
+        <strong><Text value={holdersSentence(board, people)} /></strong>
+        <Text value="{paperSentence(board)} {lateLineSentence(board, people)}" />
       </p>
       <button class="all" type="button" onclick={() => alone.printAll()}>Everybody prints</button>
     </div>

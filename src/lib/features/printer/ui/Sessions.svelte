@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { MemberId } from '#protocols/shared/contract/ids.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import { fillOfPerson, type PrintingPeople } from './view.ts';
 
   /** The names with a live session, and then those without one. */
@@ -15,17 +16,21 @@
 </script>
 
 <section aria-label={title}>
-  <h2>{title} <span class="soft">{here.length} of {people.seats.length}</span></h2>
+  <h2>
+    <Text value={title} />
+    <span class="soft"><Text value="{here.length} of {people.seats.length}" /></span>
+  </h2>
   <ul class="wrap tight">
     {#each here as member, i (i)}
       <li style:background={fillOfPerson(people, member)} data-spare={100 - i}>
         <bdi class="ellipsis" translate="no">{people.nameOf(member)}</bdi>
-        {#if beats}<span class="number">{beats[i]}</span>{/if}
+        {#if beats}<span class="number"><Text value={beats[i]} /></span>{/if}
       </li>
     {/each}
     {#each gone as member, i (i)}
       <li class="gone" data-spare={200 - i}>
-        <bdi class="ellipsis" translate="no">{people.nameOf(member)}</bdi> away
+        <bdi class="ellipsis" translate="no">{people.nameOf(member)}</bdi>
+        <Text value="away" />
       </li>
     {/each}
   </ul>

@@ -3,6 +3,7 @@
   import type { Flow, FlowParty, FlowStep } from './flow.ts';
   import { countsIn, stepInWords, type FlowLane } from './flow-words.ts';
   import { watchWidth } from '#ui/base/kit/width.ts';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** A lane for each party, and an arrow for each message. Time runs to the right if all steps fit, else downwards. */
   const { flow, lanes }: { flow: Flow; lanes: readonly FlowLane[] } = $props();
@@ -42,8 +43,8 @@
   <ul aria-label="Who takes part">
     {#each lanes as { party, name, role } (party)}
       <li>
-        <strong translate={party === 'client' ? undefined : 'no'}>{name}</strong>
-        <span class={party === flow.crashed ? 'tone-fail' : 'soft'}>{role}</span>
+        <strong translate={party === 'client' ? undefined : 'no'}><Text value={name} /></strong>
+        <span class={party === flow.crashed ? 'tone-fail' : 'soft'}><Text value={role} /></span>
       </li>
     {/each}
   </ul>
@@ -52,7 +53,7 @@
       <li style:flex-basis="{stepPx(step)}px">
         <p>
           {#if step.waitedTicks > 0}
-            <span class="tone-unknown">{`${seconds(step.waitedTicks)} later`}</span>
+            <span class="tone-unknown"><Text value="{seconds(step.waitedTicks)} later" /></span>
           {/if}
           {#each countsIn(step) as { name, count } (name)}
             <span translate="no">
@@ -61,7 +62,7 @@
               </strong> <span class="soft">×{count}</span>
             </span>
           {/each}
-          <span class="unseen">{stepInWords(step, flow)}</span>
+          <span class="unseen"><Text value={stepInWords(step, flow)} /></span>
         </p>
         <svg aria-hidden="true">
           {#if i === 0}

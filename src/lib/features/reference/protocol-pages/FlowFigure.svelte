@@ -4,6 +4,7 @@
   import { scriptLink } from '#runtime/simulator/scripts/script-link.ts';
   import Choice from '#ui/base/kit/Choice.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { flowFaultsOf, recordFlow, type FlowFault } from './flow.ts';
   import { faultTitle, lanesOf, meaningsIn } from './flow-words.ts';
   import FlowDiagram from './FlowDiagram.svelte';
@@ -20,7 +21,9 @@
 
 <section class="surface" aria-labelledby="flow">
   <div class="head row wrap">
-    <h2 id="flow">{value ? 'One decision' : 'One command'}, {flow.names.length} replicas</h2>
+    <h2 id="flow">
+      <Text value="{value ? 'One decision' : 'One command'}, {flow.names.length} replicas" />
+    </h2>
     <Choice
       label="Fault"
       options={faults.map((one) => faultTitle(one, protocol))}
@@ -37,19 +40,19 @@
       {#each meaningsIn(flow, protocol, guide) as { name, means } (name)}
         <div>
           <dt translate="no">{name}</dt>
-          <dd class="soft">{means}</dd>
+          <dd class="soft"><Text value={means} /></dd>
         </div>
       {/each}
     </dl>
   {/key}
   <p class="small soft">
-    This page has just simulated the run. Each step takes one message delay.
-    {#if value}
-      Every input is {value}. A tick marks the moment at which a replica decides.
-    {:else}
-      A tick marks the moment at which a replica executes the command. Heartbeats are left out.
-    {/if}
-    {#if flow.crashed !== null}Dashed messages are lost, because their receiver is down.{/if}
+    <Text
+      value="This page has just simulated the run. Each step takes one message delay.
+      {value
+        ? `Every input is ${value}. A tick marks the moment at which a replica decides.`
+        : 'A tick marks the moment at which a replica executes the command. Heartbeats are left out.'}
+      {flow.crashed !== null ? 'Dashed messages are lost, because their receiver is down.' : ''}"
+    />
   </p>
 </section>
 

@@ -1,5 +1,6 @@
 <script lang="ts">
   import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { readProgress } from '#features/workshop/ui/learn/progress.ts';
   import { standingOf } from '#features/workshop/ui/learn/standing.ts';
   import Tick from '#features/workshop/ui/learn/Tick.svelte';
@@ -23,10 +24,10 @@
   <a class="row loose" {href}>
     {#if standing}<Tick {standing} />{/if}
     <span class="words">
-      <strong>{title}</strong>
+      <strong><Text value={title} /></strong>
       {#if remark}
         <span class="small soft">
-          {standing && standing !== 'new' ? `${remark} · ${standing}` : remark}
+          <Text value={standing && standing !== 'new' ? `${remark} · ${standing}` : remark} />
         </span>
       {/if}
     </span>
@@ -36,15 +37,15 @@
 
 <div class="surface">
   <div class="head row wrap spread">
-    <h3>{title}</h3>
-    <p class="small soft">{hint}</p>
+    <h3><Text value={title} /></h3>
+    <p class="small soft"><Text value={hint} /></p>
   </div>
   {#if list.links.length === 0}
-    <p class="note small soft">{`This protocol has no ${noun} yet.`}</p>
+    <p class="note small soft"><Text value="This protocol has no {noun} yet." /></p>
   {:else}
     {#if list.borrowedFrom}
       <p class="note small soft">
-        {`This form has no ${noun} of its own. These run ${list.borrowedFrom}.`}
+        <Text value="This form has no {noun} of its own. These run {list.borrowedFrom}." />
       </p>
     {/if}
     <ShortList items={list.links} {noun} {row} />

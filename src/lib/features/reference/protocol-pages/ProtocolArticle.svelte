@@ -1,5 +1,6 @@
 <script lang="ts">
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import type { Article } from './article.ts';
   import FlowFigure from './FlowFigure.svelte';
   import LinkList from './LinkList.svelte';
@@ -25,8 +26,10 @@
 <dl class="figures">
   {#each facts as { title, value, remark } (title)}
     <div>
-      <dt class="small soft">{title}</dt>
-      <dd><strong>{value}</strong> <span class="small soft">{remark}</span></dd>
+      <dt class="small soft"><Text value={title} /></dt>
+      <dd>
+        <strong><Text {value} /></strong> <span class="small soft"><Text value={remark} /></span>
+      </dd>
     </div>
   {/each}
 </dl>
@@ -54,15 +57,15 @@
     {#each uses as { system, how, sources } (system)}
       <li>
         <h3 translate="no">{system}</h3>
-        <p class="soft">{how}</p>
+        <p class="soft"><Text value={how} /></p>
         {#each sources as one (one.url)}
-          <p class="source small soft">Source: {@render source(one)}</p>
+          <p class="source small soft"><Text value="Source:" /> {@render source(one)}</p>
         {/each}
       </li>
     {/each}
   </ul>
 {/if}
-{#if usesRemark}<p class="remark soft">{usesRemark}</p>{/if}
+{#if usesRemark}<p class="remark soft"><Text value={usesRemark} /></p>{/if}
 
 <style>
   .paper {

@@ -2,6 +2,7 @@
   import { protocolNamed } from '#protocols/registry.ts';
   import ClusterSketch from '#ui/base/kit/ClusterSketch.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { protocolAddress, protocolGroups, sketchOf } from './groups.ts';
 
   /** A link to the page of each protocol. It needs the registry, so the first page must load it on demand. */
@@ -9,7 +10,8 @@
 
 {#snippet words(title: string, tagline: string, translate?: 'no')}
   <span class="words">
-    <strong {translate}>{title}</strong> <span class="small soft">{tagline}</span>
+    <strong {translate}><Text value={title} /></strong>
+    <span class="small soft"><Text value={tagline} /></span>
   </span>
   <Icon name="later" size={16} />
 {/snippet}
@@ -17,7 +19,7 @@
 <div class="groups">
   {#each protocolGroups as group (group.title)}
     <div class="surface">
-      <h3 class="small soft">{group.title}</h3>
+      <h3 class="small soft"><Text value={group.title} /></h3>
       <ul>
         {#each group.families as family (family.title)}
           {@const { name } = family.forms[0]}

@@ -2,6 +2,7 @@
   import { familyOf, protocolNamed, type ProtocolName } from '#protocols/registry.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Page from '#ui/base/site/Page.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { articleOf } from './article.ts';
   import { protocolAddress, protocolGroups } from './groups.ts';
   import ProtocolArticle from './ProtocolArticle.svelte';
@@ -53,7 +54,7 @@
     <nav class="all" aria-label="All protocols">
       {#each protocolGroups as group (group.title)}
         <div>
-          <p class="small soft">{group.title}</p>
+          <p class="small soft"><Text value={group.title} /></p>
           {#each group.families as one (one.title)}
             <a
               href={protocolAddress(one.forms[0].name)}

@@ -7,6 +7,7 @@
   } from '#features/reference/exhibits/comparison/side-by-side.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Page from '#ui/base/site/Page.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { protocolAddress } from './groups.ts';
   import ProtocolCards from './ProtocolCards.svelte';
 
@@ -38,7 +39,7 @@
           class="surface stack tight"
           href={comparisonAddress({ fault: faults[0], nodes, protocols })}
         >
-          <strong class="row spread">{title}<Icon name="right" size={18} /></strong>
+          <strong class="row spread"><Text value={title} /><Icon name="right" size={18} /></strong>
           <span class="soft" translate="no">
             {protocols.map((name) => protocolNamed(name).title).join(', ')}
           </span>

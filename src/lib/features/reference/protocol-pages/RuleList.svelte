@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { RuleChoice } from '#protocols/shared/contract/guide.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import { chosenRules } from '#ui/cluster/diagram/rule-text.ts';
   import type { WrittenRule } from '#ui/cluster/diagram/written-rules.ts';
   import ShortList from './ShortList.svelte';
@@ -13,7 +14,7 @@
 {#snippet row({ id, text, code }: WrittenRule)}
   <div>
     <strong class="mono soft" translate="no">{id}</strong>
-    <p>{sentence(text)}</p>
+    <p><Text value={sentence(text)} /></p>
     {#if code}<code class="soft" translate="no">{code}</code>{/if}
   </div>
 {/snippet}

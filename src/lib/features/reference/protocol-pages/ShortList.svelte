@@ -1,6 +1,7 @@
 <script lang="ts" generics="Item">
   import type { Snippet } from 'svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** The first items of a list, and a button that shows the rest. */
   interface Props {
@@ -29,7 +30,7 @@
     aria-expanded={isOpen}
     onclick={() => (isOpen = !isOpen)}
   >
-    <span>{isOpen ? `Fewer ${noun}` : `All ${items.length} ${noun}`}</span>
+    <span><Text value={isOpen ? `Fewer ${noun}` : `All ${items.length} ${noun}`} /></span>
     <span class="turn" class:open={isOpen}><Icon name="down" size={14} /></span>
   </button>
 {/if}

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import { choiceStep } from './keys.ts';
 
   /**
@@ -38,7 +39,7 @@
       onkeydown={(event) => onKey(event, index)}
       onclick={() => onChoose(index)}
     >
-      {option}
+      <Text value={option} />
     </button>
   {/each}
 </div>

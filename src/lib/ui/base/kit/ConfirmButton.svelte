@@ -1,4 +1,6 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
+
   /** Needs two presses: the first only changes the label. Leaving the button or Esc cancels. */
   interface Props {
     readonly label: string;
@@ -31,5 +33,5 @@
     }
   }}
 >
-  {armed ? confirm : label}
+  <Text value={armed ? confirm : label} />
 </button>

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import Icon from './Icon.svelte';
 
   /** A text to copy. If the page may not use the clipboard (plain http), the text is selected instead. */
@@ -24,7 +25,7 @@
 </script>
 
 <div class="stack tight">
-  <label for={id}>{label}</label>
+  <label for={id}><Text value={label} /></label>
   <div class="row">
     <input
       {id}
@@ -36,10 +37,12 @@
     />
     <button type="button" onclick={copy}>
       <Icon name={said === 'Copied' ? 'check' : 'copy'} />
-      {said === 'Copied' ? 'Copied' : 'Copy'}
+      <Text value={said === 'Copied' ? 'Copied' : 'Copy'} />
     </button>
   </div>
-  <p class="small soft" role="status">{said === 'Copied' ? '' : said}</p>
+  <p class="small soft" role="status">
+    {#if said !== '' && said !== 'Copied'}<Text value={said} />{/if}
+  </p>
 </div>
 
 <style>

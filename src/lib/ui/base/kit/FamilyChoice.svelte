@@ -1,5 +1,6 @@
 <script lang="ts" generics="Name extends RoomProtocolName">
   import type { Family, RoomProtocolName } from '#protocols/registry.ts';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** The protocols by name, in groups by what they are for. The value of each is its first form. */
   interface Props {
@@ -23,7 +24,7 @@
 
 {#each groups as { legend, all } (legend)}
   <fieldset class="chips">
-    <legend class="small soft">{legend}</legend>
+    <legend class="small soft"><Text value={legend} /></legend>
     {#each all as { title, forms: [{ name }] } (name)}
       <label>
         <input
@@ -33,7 +34,7 @@
           checked={name === chosen}
           onchange={() => onChoose(name)}
         />
-        {title}
+        <Text value={title} />
       </label>
     {/each}
   </fieldset>

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import Icon from './Icon.svelte';
 
   /** One line that says what is chosen. A press on it shows the choices. */
@@ -14,7 +15,7 @@
 
 <div class="fold">
   <button type="button" aria-expanded={open} onclick={() => (open = !open)}>
-    <span><strong>{title}:</strong> {chosen}</span>
+    <span><strong><Text value="{title}:" /></strong> <Text value={chosen} /></span>
     <span class="turn" class:open><Icon name="down" size={16} /></span>
   </button>
   {#if open}{@render children()}{/if}

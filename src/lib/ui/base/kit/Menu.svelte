@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import Icon from './Icon.svelte';
   import type { IconName } from './icons.ts';
 
@@ -43,8 +44,10 @@
     aria-expanded={isOpen}
     onclick={() => (isOpen = !isOpen)}
   >
-    <Icon name={icon} />{label}
-    {#if waiting > 0}<b class="count">{waiting}<span class="unseen"> waiting</span></b>{/if}
+    <Icon name={icon} /><Text value={label} />
+    {#if waiting > 0}<b class="count">
+        <Text value={waiting} /><span class="unseen"> waiting</span>
+      </b>{/if}
   </button>
   <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions (it hears the clicks of its buttons) -->
   <div

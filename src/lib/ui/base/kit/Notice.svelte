@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import { notices, type ChoiceId, type NoticeKind, type SeatOfferView } from './words/notices.ts';
   import { lastSeenWords } from './words/amounts.ts';
 
@@ -21,12 +22,12 @@
 </script>
 
 <div>
-  <h1>{notice.title}</h1>
-  <p class="text">{notice.text}</p>
+  <h1><Text value={notice.title} /></h1>
+  <p class="text"><Text value={notice.text} /></p>
   {#if isWaiting}
-    <p class="text" role="status"><strong>{detail}</strong></p>
+    <p class="text" role="status"><strong><Text value={detail} /></strong></p>
   {:else if detail !== ''}
-    <p class="detail soft small">{detail}</p>
+    <p class="detail soft small"><Text value={detail} /></p>
   {/if}
 
   <ul class="stack loose">
@@ -34,13 +35,12 @@
       {#each offers as offer (offer.id)}
         <li class="stack tight">
           <button class="primary" type="button" disabled={busy} onclick={() => onResume(offer.id)}>
-            <span>Come back as <span translate="no">{offer.name}</span></span>
+            <span><Text value="Come back as" /> <span translate="no">{offer.name}</span></span>
           </button>
           <p class="small soft">
-            Room <span translate="no">{offer.code}</span>, last used {lastSeenWords(
-              offer.lastSeen,
-              openedAt,
-            )}.
+            <Text value="Room" /> <span translate="no">{offer.code}</span><Text
+              value=", last used {lastSeenWords(offer.lastSeen, openedAt)}."
+            />
           </p>
         </li>
       {/each}
@@ -53,9 +53,9 @@
           disabled={busy}
           onclick={() => (choice.id === 'reload' ? location.reload() : onChoose(choice.id))}
         >
-          {choice.label}
+          <Text value={choice.label} />
         </button>
-        {#if choice.note !== ''}<p class="small soft">{choice.note}</p>{/if}
+        {#if choice.note !== ''}<p class="small soft"><Text value={choice.note} /></p>{/if}
       </li>
     {/each}
   </ul>

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import Icon from './Icon.svelte';
   import Explained from './glossary/Explained.svelte';
   import Guarded from './Guarded.svelte';
@@ -23,7 +24,7 @@
     <h2>
       <button class="quiet" type="button" aria-expanded={open} onclick={() => (open = !open)}>
         <span class="turn"><Icon name="down" size={16} /></span>
-        {title}
+        <Text value={title} />
       </button>
     </h2>
     {#if summary !== ''}<p class="small soft number"><Explained text={summary} /></p>{/if}

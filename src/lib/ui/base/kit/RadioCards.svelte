@@ -1,5 +1,6 @@
 <script lang="ts" generics="Name extends string">
   import type { Snippet } from 'svelte';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** A choice of one among a few. Each says what it is good for. */
   interface Props {
@@ -24,7 +25,7 @@
 </script>
 
 <fieldset class="cards">
-  <legend>{legend}</legend>
+  <legend><Text value={legend} /></legend>
   {#each shown as { name, title, why } (name)}
     <label class:chosen={name === chosen}>
       {#if !fixed}<input
@@ -35,8 +36,8 @@
           onchange={() => onChoose(name)}
         />{/if}
       <span>
-        <strong>{title}</strong>
-        {why}
+        <strong><Text value={title} /></strong>
+        <Text value={why} />
         {#if name === chosen}{@render detail?.()}{/if}
       </span>
     </label>

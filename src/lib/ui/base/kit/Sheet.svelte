@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { Attachment } from 'svelte/attachments';
+  import Text from '#ui/base/translation/Text.svelte';
   import Icon from './Icon.svelte';
 
   /** A dialog over the page. On a phone it slides up from below. Esc, the cross or a tap outside closes it. */
@@ -37,7 +38,7 @@
 >
   <div class="body">
     <div class="head row loose spread">
-      <h2>{title}</h2>
+      <h2><Text value={title} /></h2>
       <button class="icon quiet" type="button" aria-label="Close" onclick={onClose}>
         <Icon name="close" />
       </button>

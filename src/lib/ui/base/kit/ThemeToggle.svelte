@@ -1,5 +1,6 @@
 <script lang="ts">
   import { browserNotes } from '#runtime/tab/storage/site-data.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import Icon from './Icon.svelte';
 
   /** Switches between light and dark, whatever the system prefers. The browser remembers the choice. */
@@ -31,5 +32,5 @@
   title="Light or dark"
   onclick={toggle}
 >
-  <Icon name="theme" />{#if isTool}Light or dark{/if}
+  <Icon name="theme" />{#if isTool}<Text value="Light or dark" />{/if}
 </button>

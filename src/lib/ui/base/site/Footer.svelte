@@ -1,5 +1,6 @@
 <script lang="ts">
   import ConfirmButton from '#ui/base/kit/ConfirmButton.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { version } from '#runtime/version/version.ts';
 
   /** The footer of all pages. */
@@ -27,8 +28,8 @@
     </nav>
     <div class="forget row spread">
       <p>
-        Version <span translate="no">{version}</span>.
-        <span id="forget-note" aria-live="polite">{note}</span>
+        <Text value="Version" /> <span translate="no">{version}</span>.
+        <span id="forget-note" aria-live="polite"><Text value={note} /></span>
       </p>
       <ConfirmButton
         label="Forget me"

@@ -2,6 +2,7 @@
   import Icon from '#ui/base/kit/Icon.svelte';
   import ThemeToggle from '#ui/base/kit/ThemeToggle.svelte';
   import Wordmark from '#ui/base/kit/Wordmark.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { sections, type SiteSection } from './sections.ts';
 
   /** The header of all pages. */
@@ -21,7 +22,9 @@
     <a class="home" href="#/" translate="no"><Wordmark /></a>
     <nav aria-label="Site">
       {#each sections as { id, title } (id)}
-        <a href="#/{id}" aria-current={id === section ? 'true' : undefined}>{title}</a>
+        <a href="#/{id}" aria-current={id === section ? 'true' : undefined}>
+          <Text value={title} />
+        </a>
       {/each}
     </nav>
     <ThemeToggle />

@@ -1,5 +1,6 @@
 <script lang="ts">
   import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import Page from './Page.svelte';
   import { sections } from './sections.ts';
 
@@ -15,8 +16,8 @@
     {#each sections as { id, title, offer } (id)}
       <li>
         <a class="surface stack" href="#/{id}">
-          <strong class="row spread">{title}<Icon name="right" /></strong>
-          <span class="soft">{offer}</span>
+          <strong class="row spread"><Text value={title} /><Icon name="right" /></strong>
+          <span class="soft"><Text value={offer} /></span>
         </a>
       </li>
     {/each}

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import Footer from './Footer.svelte';
   import Header from './Header.svelte';
   import type { SiteSection } from './sections.ts';
@@ -41,8 +42,8 @@
         {@render heading()}
       {:else}
         <div class="heading stack">
-          <h1>{title}</h1>
-          {#if lead}<p class="soft">{lead}</p>{/if}
+          <h1><Text value={title} /></h1>
+          {#if lead}<p class="soft"><Text value={lead} /></p>{/if}
         </div>
       {/if}
       {@render children?.()}

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Attachment } from 'svelte/attachments';
   import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { upgradeNotes, type UpgradeNoteKind } from './words.ts';
 
   /** Says who must reload, and why. It lies over the page, so that no control moves. */
@@ -15,8 +16,8 @@
 {#key kind}
   <aside {@attach shown} popover="manual" aria-label="Version">
     <div role="alert">
-      <strong>{title}</strong>
-      <p class="small">{text}</p>
+      <strong><Text value={title} /></strong>
+      <p class="small"><Text value={text} /></p>
     </div>
     <button class="icon quiet" type="button" aria-label="Close this note" onclick={onClose}>
       <Icon name="close" />

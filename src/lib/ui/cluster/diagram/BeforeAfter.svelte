@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import { NotAllowed, type FindStep } from './recorded-steps.ts';
   import type { ChartPoint } from '#ui/cluster/model/story/chart.ts';
   import { factsOf } from '#ui/cluster/protocols/facts.ts';
@@ -37,8 +38,8 @@
   {:then tagged}
     {@const step = scene.shown(tagged)}
     {#if step}
-      {#if step.took !== ''}<p class="small">{step.took}</p>{/if}
-      <table class="small ruled">
+      {#if step.took !== ''}<p class="small"><Text value={step.took} /></p>{/if}
+      <table class="small ruled" translate="no">
         <thead>
           <tr><td></td><th scope="col">before</th><th scope="col">after</th></tr>
         </thead>
@@ -57,9 +58,11 @@
     {/if}
   {:catch error}
     <p class="soft" role="status">
-      {error instanceof NotAllowed
-        ? 'Only a facilitator can read the recording of another replica. Choose a step of your own.'
-        : 'Unknown: its recording cannot be read.'}
+      <Text
+        value={error instanceof NotAllowed
+          ? 'Only a facilitator can read the recording of another replica. Choose a step of your own.'
+          : 'Unknown: its recording cannot be read.'}
+      />
     </p>
   {/await}
 {/if}

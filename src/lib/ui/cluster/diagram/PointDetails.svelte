@@ -4,6 +4,7 @@
   import type { FindStep } from './recorded-steps.ts';
   import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import { latency } from '#ui/base/kit/words/durations.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import { getLookBack } from '#ui/cluster/time/context.ts';
   import BeforeAfter from './BeforeAfter.svelte';
   import { effectOf } from './moves.ts';
@@ -40,12 +41,12 @@
 </script>
 
 <aside class="stack loose" aria-label="The chosen step">
-  {#each sentences as { text }, i (i)}<h3>{text}</h3>{/each}
+  {#each sentences as { text }, i (i)}<h3><Text value={text} /></h3>{/each}
   {#if received}
     <section>
       <h4 class="small soft">Caused by</h4>
-      <p>{about(received.message)} from {scene.nameOf(received.from)}</p>
-      <p class="small soft">{meaning(received.message)}</p>
+      <p><Text value="{about(received.message)} from {scene.nameOf(received.from)}" /></p>
+      <p class="small soft"><Text value={meaning(received.message)} /></p>
     </section>
   {/if}
   {#if point.sent.length > 0}
@@ -54,8 +55,8 @@
       <ul>
         {#each point.sent as sending, i (i)}
           <li>
-            {about(sending.message)} to {scene.nameOf(sending.to)}:
-            <span class="soft">{outcome(sending)}</span>
+            <Text value="{about(sending.message)} to {scene.nameOf(sending.to)}:" />
+            <span class="soft"><Text value={outcome(sending)} /></span>
           </li>
         {/each}
       </ul>
@@ -65,7 +66,7 @@
     {#await ruleText(rule) then text}
       <section>
         <h4 class="small soft">The rule that decided</h4>
-        <p>{rule}: {text}</p>
+        <p><Text value="{rule}: {text}" /></p>
       </section>
     {/await}
   {/each}

@@ -3,6 +3,7 @@
   import { rowsBetween, rowHeight, timesWidth } from './layout.ts';
   import { getLookBack } from '#ui/cluster/time/context.ts';
   import { clock, wallClockOf } from '#ui/base/kit/words/durations.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import { foldWords, sentencesOf, type SentenceContext } from './words.ts';
 
   /** The times and the words of the rows in sight: the diagram as a list. */
@@ -34,13 +35,13 @@
   {#each rows as { row, time, all }, i (row)}
     <li style:top="{row * rowHeight}px">
       <time class="number small" style:width="{timesWidth}px">
-        {time === rows[i - 1]?.time ? '' : time}
+        <Text value={time === rows[i - 1]?.time ? '' : time} />
       </time>
       <span class="words small" class:unseen={left === null} style:left="{left ?? 0}px">
         {#each all as point (point.id)}
           <button type="button" aria-pressed={point === chosen} onclick={() => onChoose(point)}>
             {#each sentencesOf(point, scene) as { text, tone }, i (i)}
-              <span class={tone}>{text}</span>
+              <span class={tone}><Text value={text} /></span>
             {/each}
           </button>
         {/each}
@@ -49,7 +50,7 @@
   {/each}
   {#each folds as fold (fold.row)}
     <li class="fold small" style:top="{fold.row * rowHeight}px" style:left="{timesWidth}px">
-      {foldWords(fold)}
+      <Text value={foldWords(fold)} />
     </li>
   {/each}
 </ol>

@@ -98,7 +98,12 @@
   >
     <div class="names" style:width="{columns.width}px" style:--column="{columns.step}px">
       {#each seats as seat (seat.id)}
-        <span class="small ellipsis" class:mine={seat.mine} style:left="{columns.x.get(seat.id)}px">
+        <span
+          class="small ellipsis"
+          translate="no"
+          class:mine={seat.mine}
+          style:left="{columns.x.get(seat.id)}px"
+        >
           {seat.name}
         </span>
       {/each}

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { list } from '#protocols/shared/contract/words.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import type { SeatView } from '#ui/cluster/model/seat.ts';
   import type { ConvictionView } from '#ui/cluster/model/story/verdicts.ts';
   import MomentLink from '#ui/cluster/time/MomentLink.svelte';
@@ -16,50 +17,58 @@
 <ul aria-label="Convictions">
   {#each convictions as { id, accused, name, mine, kind, title, story, claim, statements, publicKey } (id)}
     <li>
-      <p class="title">{name}{mine ? ' (you)' : ''} signed {title}</p>
-      {#if story !== ''}<p>{story}</p>{/if}
+      <p class="title"><Text value="{name}{mine ? ' (you)' : ''} signed {title}" /></p>
+      {#if story !== ''}<p><Text value={story} /></p>{/if}
       <div class="statements">
         {#each statements as statement, i (i)}
           {#if i > 0}<span class="differs" role="img" aria-label="contradicts">≠</span>{/if}
           <div class="card">
             <p class="to" class:second={i > 0}>
               {#if statement.to.length > 0}
-                to <strong>{list(statement.to)}</strong>
+                <Text value="to" /> <strong><Text value={list(statement.to)} /></strong>
               {:else if !statement.subject && statement.value !== null}
-                {statement.kind}
+                <Text value={statement.kind} />
               {:else}
-                a {statement.subject?.act ?? statement.kind.toLowerCase().replace('-', ' ')}
+                <Text
+                  value="a
+                  {statement.subject?.act ?? statement.kind.toLowerCase().replace('-', ' ')}"
+                />
               {/if}
             </p>
             <SignedValue {statement} />
-            <p class="signed">✓ signed by {name}</p>
+            <p class="signed"><Text value="✓ signed by {name}" /></p>
           </div>
         {/each}
       </div>
       <p class="soft">
-        {publicKey === ''
-          ? 'These signatures are simulated.'
-          : `Only ${name}’s device can make this signature.`}
+        <Text
+          value={publicKey === ''
+            ? 'These signatures are simulated.'
+            : `Only ${name}’s device can make this signature.`}
+        />
       </p>
       {#if seats.some((seat) => seat.id === accused && seat.hasLostWrites)}
         <p>
-          <span translate="no">{name}</span> says that its disk had lied, so it may have forgotten what
-          it signed. Nobody can check that: a liar can say the same.
+          <span translate="no">{name}</span>
+          <Text
+            value="says that its disk had lied, so it may have forgotten what it signed. Nobody
+              can check that: a liar can say the same."
+          />
         </p>
       {/if}
       <details>
         <summary>Digests and signatures</summary>
-        <p>{kind}: {name} {claim}.</p>
+        <p><Text value="{kind}: {name} {claim}." /></p>
         {#each statements as statement, i (i)}
           <p class="mono">
-            {statement.kind}: {statement.text}
+            <Text value="{statement.kind}: {statement.text}" />
             <span class="soft" title={statement.signature}>
-              signed {statement.signature.replace(/^0{16,}/, '').slice(0, 16)}…
+              <Text value="signed {statement.signature.replace(/^0{16,}/, '').slice(0, 16)}…" />
             </span>
           </p>
         {/each}
         {#if publicKey !== ''}
-          <p class="soft mono" title={publicKey}>key {publicKey.slice(0, 16)}…</p>
+          <p class="soft mono" title={publicKey}><Text value="key {publicKey.slice(0, 16)}…" /></p>
         {/if}
         <p class="soft">
           The signatures prove the digests. Commands and receivers are shown as replicas reported

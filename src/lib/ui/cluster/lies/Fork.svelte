@@ -2,6 +2,7 @@
   import type { ForkView } from '#ui/cluster/model/story/verdicts.ts';
   import MomentLink from '#ui/cluster/time/MomentLink.svelte';
   import { shortList } from '#ui/base/kit/words/names.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import SignedValue from './SignedValue.svelte';
 
   /** Two ledgers that decide one slot differently, who signed each, and which replicas the evidence names. */
@@ -19,13 +20,13 @@
 <div class="ledgers">
   {#each fork.ledgers as ledger, i (i)}
     <section aria-label="Ledger of {ledger.holder}">
-      <h3>{ledger.holder} {ledger.signed ? 'holds' : 'is said to hold'}</h3>
+      <h3><Text value="{ledger.holder} {ledger.signed ? 'holds' : 'is said to hold'}" /></h3>
       <SignedValue statement={ledger.decided} />
       <p class="soft">Signed by</p>
       <ul>
         {#each ledger.signers as signer (signer.id)}
           <li class:both={both.includes(signer.id)}>
-            {signer.name}{both.includes(signer.id) ? ', signed both' : ''}
+            <Text value="{signer.name}{both.includes(signer.id) ? ', signed both' : ''}" />
           </li>
         {/each}
       </ul>
@@ -34,15 +35,16 @@
 </div>
 <p class="verdict" role="status">
   {#if fork.liars.length > 0}
-    The evidence names <strong>{shortList(fork.liars, 31)}</strong>: {fork.because}.
+    <Text value="The evidence names" />
+    <strong><Text value={shortList(fork.liars, 31)} /></strong><Text value=": {fork.because}." />
   {:else}
-    The evidence cannot tell who lied: {fork.because}.
+    <Text value="The evidence cannot tell who lied: {fork.because}." />
   {/if}
 </p>
 <details>
   <summary>Digests</summary>
   {#each fork.ledgers as { holder, decided }, i (i)}<p class="mono">
-      {holder}: {decided.text}
+      <Text value="{holder}: {decided.text}" />
     </p>{/each}
 </details>
 <MomentLink has={({ isForked }) => isForked} />

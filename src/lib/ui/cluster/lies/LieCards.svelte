@@ -1,6 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import type { LiarView } from './forensics.ts';
   import type { MenuOfLies } from './lab.ts';
 
@@ -41,12 +42,11 @@
     <label class:chosen={id === what}>
       <input type="radio" name={group} value={id} bind:group={what} />
       <span class="words">
-        <strong>{title}</strong>
+        <strong><Text value={title} /></strong>
         {#if liar.lying.some((lie) => lie.what === id)}<span class="tone-fail">on</span>{/if}
         {#if id === what}
           <span id="{group}-forecast" class="forecast soft">
-            {forecast}
-            {isProvable ? 'Your signatures may prove this lie.' : ''}
+            <Text value="{forecast} {isProvable ? 'Your signatures may prove this lie.' : ''}" />
           </span>
         {/if}
       </span>
@@ -55,11 +55,13 @@
     {#if showsAll && id === what}
       {#each parties as [party, words] (party)}
         <fieldset class="party wrap small">
-          <legend>{words}</legend>
+          <legend><Text value={words} /></legend>
           {#each liar.others as { place, name, lies } (place)}
             <label class="checkable">
               <input type="checkbox" value={place} bind:group={picked[party]} />
-              <span><span translate="no">{name}</span>{lies ? ', who lies too' : ''}</span>
+              <span>
+                <span translate="no">{name}</span><Text value={lies ? ', who lies too' : ''} />
+              </span>
             </label>
           {/each}
         </fieldset>
@@ -76,10 +78,10 @@
       Start lying
     </button>
   {:else}
-    <p class="small tone-unknown" role="status">{liar.refusedBecause}</p>
+    <p class="small tone-unknown" role="status"><Text value={liar.refusedBecause} /></p>
   {/if}
   <button type="button" aria-expanded={showsAll} onclick={() => (showsAll = !showsAll)}>
-    {showsAll ? 'Fewer lies' : 'More lies'}
+    <Text value={showsAll ? 'Fewer lies' : 'More lies'} />
   </button>
 </div>
 

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
   import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import type { LiarView } from './forensics.ts';
   import { menuOfLies } from './lab.ts';
   import LieCards from './LieCards.svelte';
@@ -22,9 +23,11 @@
 
 {#if liar.f === 0}
   <p class="small tone-unknown">
-    {signed
-      ? `Here, ${title} tolerates no liar.`
-      : `${title} tolerates no liar, and its messages are not signed: nobody can prove a lie.`}
+    <Text
+      value={signed
+        ? `Here, ${title} tolerates no liar.`
+        : `${title} tolerates no liar, and its messages are not signed: nobody can prove a lie.`}
+    />
   </p>
 {/if}
 {#await loading}
@@ -33,7 +36,7 @@
   {#if menu({ n: liar.n, f: liar.f, liars: 1, isLeader }).length > 0}
     <LieCards {menu} {liar} {isLeader} {onBehave} {onWrite} />
   {:else}
-    <p class="small">Nobody has written a lie for {title} yet.</p>
+    <p class="small"><Text value="Nobody has written a lie for {title} yet." /></p>
   {/if}
 {:catch}
   <p class="small tone-fail" role="alert">

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import type { LieView } from './forensics.ts';
 
   /** Each lie of this tab's replica, next to what an honest replica would have done. */
@@ -13,23 +14,29 @@
 <ol class="small stack" tabindex="0" aria-label="Lies told">
   {#each lies as lie (lie.number)}
     <li>
-      <p class="soft">Lie {lie.number}, <span translate="no">{lie.what}</span></p>
+      <p class="soft"><Text value="Lie {lie.number}," /> <span translate="no">{lie.what}</span></p>
       {#each lie.heard as told, i (i)}
-        <p><span class="soft">heard</span> {told.message} ← {told.with}</p>
+        <p><span class="soft">heard</span> <Text value="{told.message} ← {told.with}" /></p>
         {#each lie.taken as taken, j (j)}
-          <p class="sent"><span class="soft">treated it as</span> {taken.message}</p>
+          <p class="sent"><span class="soft">treated it as</span> <Text value={taken.message} /></p>
         {:else}
           <p class="sent soft">ignored it</p>
         {/each}
       {/each}
       {#if lie.instead.length + lie.sent.length > 0}
         {#each lie.instead as told, i (i)}
-          <p><span class="soft">should have sent</span> {told.message} → {told.with}</p>
+          <p>
+            <span class="soft">should have sent</span>
+            <Text value="{told.message} → {told.with}" />
+          </p>
         {:else}
           <p class="soft">should have sent nothing</p>
         {/each}
         {#each lie.sent as told, i (i)}
-          <p class="sent"><span class="soft">sent</span> {told.message} → {told.with}</p>
+          <p class="sent">
+            <span class="soft">sent</span>
+            <Text value="{told.message} → {told.with}" />
+          </p>
         {:else}
           <p class="sent soft">sent nothing</p>
         {/each}

@@ -2,6 +2,7 @@
   import type { RoomProtocolName } from '#protocols/registry.ts';
   import { ownLieId } from '#protocols/shared/checking/behaviour.ts';
   import { failureInWords } from '#protocols/shared/contract/sandbox.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import type { BudgetView, LiarView } from './forensics.ts';
   import { lieTitles } from './lab.ts';
   import LiesTold from './LiesTold.svelte';
@@ -29,22 +30,25 @@
 
 <section class="surface stack tight small" class:lying={liar.isDeclared} aria-label="Your lies">
   <div class="row spread">
-    <h2>{title}</h2>
+    <h2><Text value={title} /></h2>
     {#if isLying}<button class="quiet" type="button" onclick={onAdd}>Add a lie</button>{/if}
   </div>
   {#each liar.lying as { what }, i (i)}
     <p>
       {#if what === ownLieId}
-        Your own lie
+        <Text value="Your own lie" />
       {:else}
-        {#await loading then titles}{titles.get(what)}{:catch}A lie{/await}
+        {#await loading then titles}<Text value={titles.get(what)} />{:catch}<Text
+            value="A lie"
+          />{/await}
       {/if}
       <span class="soft" translate="no">({what})</span>
     </p>
   {/each}
   {#if liar.own?.failure}
     <p class="tone-fail" role="alert">
-      Your own lie has ended. <span translate="no">{failureInWords(liar.own.failure)}</span>
+      <Text value="Your own lie has ended." />
+      <span translate="no">{failureInWords(liar.own.failure)}</span>
     </p>
   {/if}
   {#if liar.own && write}
@@ -56,15 +60,19 @@
     <ul aria-label="Who got what">
       {#each liar.receivers as { names, got, isVerbatim }, i (i)}
         <li>
-          To {names}:
-          <strong class:mono={isVerbatim} translate={isVerbatim ? 'no' : undefined}>{got}</strong>
+          <Text value="To {names}:" />
+          <strong class:mono={isVerbatim} translate={isVerbatim ? 'no' : undefined}>
+            <Text value={got} />
+          </strong>
         </li>
       {/each}
     </ul>
   {/if}
   {#if liar.isDeclared}
     <p class="soft">
-      Everybody sees that you lie ({budget.text}), but not to whom. {budget.warning}
+      <Text
+        value="Everybody sees that you lie ({budget.text}), but not to whom. {budget.warning}"
+      />
     </p>
   {/if}
   {#if liar.lies.length > 0}

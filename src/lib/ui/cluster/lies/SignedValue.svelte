@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import type { StatementView } from '#ui/cluster/model/story/verdicts.ts';
 
   /** The commands that a statement is about. If this screen never learned them, it shows their digest. */
@@ -7,14 +8,18 @@
 </script>
 
 {#if subject}
-  <p class="soft">For {subject.place}:</p>
+  <p class="soft"><Text value="For {subject.place}:" /></p>
   {#if value === null}
-    <p>commands that this screen has not seen (<code translate="no">{subject.digest}</code>)</p>
+    <p>
+      <Text value="commands that this screen has not seen (" /><code translate="no">
+        {subject.digest}
+      </code>)
+    </p>
   {:else}
-    <p class="value">{value}</p>
+    <p class="value"><Text {value} /></p>
   {/if}
 {:else if value !== null}
-  <p><strong>{value}</strong></p>
+  <p><strong><Text {value} /></strong></p>
 {/if}
 
 <style>

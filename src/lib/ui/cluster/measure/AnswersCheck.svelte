@@ -3,6 +3,7 @@
   import type { IconName } from '#ui/base/kit/icons.ts';
   import type { InquiryView } from './measured.ts';
   import { latency } from '#ui/base/kit/words/durations.ts';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** Checks on request whether one order explains all answers to the room's clients (linearizability). */
   interface Props {
@@ -48,13 +49,13 @@
   </div>
   <div role="status">
     {#if inquiry.state === 'working'}
-      <p class="number">{inquiry.text}</p>
+      <p class="number"><Text value={inquiry.text} /></p>
       <progress value={inquiry.share} aria-label="Checking"></progress>
     {:else if inquiry.state === 'done'}
       {@const { icon, word } = looks[inquiry.verdict]}
       <div class="verdict {inquiry.verdict}">
         <Icon name={icon} />
-        <p><strong>{word}.</strong> {inquiry.title}</p>
+        <p><strong><Text value="{word}." /></strong> <Text value={inquiry.title} /></p>
       </div>
     {/if}
   </div>
@@ -69,20 +70,25 @@
               title="See that moment"
               onclick={() => onShow(moment)}
             >
-              at {latency(from)}, {to === null ? 'no answer' : `within ${latency(to - from)}`}
+              <Text
+                value="at {latency(from)},
+                {to === null ? 'no answer' : `within ${latency(to - from)}`}"
+              />
             </button>
-            <strong>{who}</strong>
+            <strong><Text value={who} /></strong>
             <span class="what">
               <code translate="no">{command}</code> <span class="soft">→</span>
-              {answer}
-              {#if count !== ''}<span class="small soft">({count})</span>{/if}
+              <Text value={answer} />
+              {#if count !== ''}<span class="small soft"><Text value="({count})" /></span>{/if}
             </span>
             {#if isUnexplained}<span class="small tone-fail mark">cannot be explained</span>{/if}
           </li>
         {/each}
       </ol>
     {/if}
-    {#each inquiry.notes as note (note)}<p class="small soft number">{note}</p>{/each}
+    {#each inquiry.notes as note (note)}<p class="small soft number">
+        <Text value={note} />
+      </p>{/each}
   {/if}
 </section>
 

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import { count } from '#ui/base/kit/words/amounts.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import { type CountsView, comparedSentence, measuredSentence, rate } from './meter.ts';
 
   /** Messages between replicas for each entry or slot: the count in this room, and what theory predicts. */
@@ -18,10 +19,10 @@
 </script>
 
 <section class="stack loose" aria-labelledby="counts-title">
-  <h3 id="counts-title">Messages per {words.entry}</h3>
-  <p class="lead number">{measuredSentence(counts, words)}</p>
-  <p class="number">{comparedSentence(counts, words)}</p>
-  <table class="number ruled">
+  <h3 id="counts-title"><Text value="Messages per {words.entry}" /></h3>
+  <p class="lead number"><Text value={measuredSentence(counts, words)} /></p>
+  <p class="number"><Text value={comparedSentence(counts, words)} /></p>
+  <table class="number ruled" translate="no">
     <thead>
       <tr>
         <th scope="col">n = {count(counts.n, 'replica')}</th>
@@ -52,12 +53,14 @@
     </tfoot>
   </table>
   {#if counts.elsewhere.length > 0}
-    <h4 class="small soft">One decision in other protocols, also with n = {counts.n}</h4>
+    <h4 class="small soft">
+      <Text value="One decision in other protocols, also with n = {counts.n}" />
+    </h4>
     <dl class="number">
       {#each counts.elsewhere as { title, text, all } (title)}
         <div>
-          <dt>{title}</dt>
-          <dd><span class="soft formula">{text} =</span> {all}</dd>
+          <dt><Text value={title} /></dt>
+          <dd><span class="soft formula"><Text value="{text} =" /></span> <Text value={all} /></dd>
         </div>
       {/each}
     </dl>
@@ -68,8 +71,8 @@
   <dl class="number">
     {#each counts.apart as { title, count: sent } (title)}
       <div>
-        <dt>{title}</dt>
-        <dd>{sent}</dd>
+        <dt><Text value={title} /></dt>
+        <dd><Text value={sent} /></dd>
       </div>
     {/each}
   </dl>

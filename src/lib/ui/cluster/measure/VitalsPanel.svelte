@@ -3,6 +3,7 @@
   import type { SignalingView } from '#ui/cluster/status/signaling.ts';
   import type { SeatView } from '#ui/cluster/model/seat.ts';
   import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { linkTones, linkWords } from '#ui/cluster/model/link-words.ts';
   import { paceWords } from '#ui/cluster/model/slowness.ts';
 
@@ -26,23 +27,28 @@
 <Sheet title="Health of this tab" {onClose} wide>
   <dl class="facts number">
     <dt>Server</dt>
-    <dd>{signaling.text === '' ? signaling.state : signaling.text}</dd>
+    <dd><Text value={signaling.text === '' ? signaling.state : signaling.text} /></dd>
     {#if own?.pace}
       <dt>This tab</dt>
-      <dd>{paceWords(own.pace)}</dd>
+      <dd><Text value={paceWords(own.pace)} /></dd>
     {/if}
     <dt>Disk</dt>
     <dd>
-      {vitals.storage === 'persisted' ? 'kept' : 'the browser may clear it when space runs short'}
+      <Text
+        value={vitals.storage === 'persisted'
+          ? 'kept'
+          : 'the browser may clear it when space runs short'}
+      />
     </dd>
     <dt>Connections made</dt>
     <dd class:tone-unknown={vitals.connections >= connectionsMany}>
-      {vitals.connections} of 500{vitals.connections >= connectionsMany
-        ? ': reload this page soon'
-        : ''}
+      <Text
+        value="{vitals.connections} of
+        500{vitals.connections >= connectionsMany ? ': reload this page soon' : ''}"
+      />
     </dd>
     <dt>Steps not shown</dt>
-    <dd class:tone-unknown={vitals.traceGaps > 0}>{vitals.traceGaps}</dd>
+    <dd class:tone-unknown={vitals.traceGaps > 0}><Text value={vitals.traceGaps} /></dd>
   </dl>
 
   <section>
@@ -53,11 +59,13 @@
       <ul>
         {#each linked as { seat, link } (seat.id)}
           <li>
-            <strong>{seat.name}</strong>
-            <span class="tone-{linkTones[link.state]}">{linkWords(link)}</span>
+            <strong translate="no">{seat.name}</strong>
+            <span class="tone-{linkTones[link.state]}"><Text value={linkWords(link)} /></span>
             <span class="soft small number">
-              {link.sentFrames} out, {link.receivedFrames} in, {link.bufferedBytes} bytes waiting,
-              {link.badFrames} bad, connection {link.connections}
+              <Text
+                value="{link.sentFrames} out, {link.receivedFrames} in, {link.bufferedBytes} bytes
+                waiting, {link.badFrames} bad, connection {link.connections}"
+              />
             </span>
           </li>
         {/each}
@@ -72,7 +80,10 @@
     {:else}
       <ul>
         {#each refused as { peer, count }, i (i)}
-          <li><strong>{peer}</strong> <span class="tone-fail number">{count}</span></li>
+          <li>
+            <strong><Text value={peer} /></strong>
+            <span class="tone-fail number"><Text value={count} /></span>
+          </li>
         {/each}
       </ul>
     {/if}

@@ -2,6 +2,7 @@
   import { untrack } from 'svelte';
   import type { Scene as SceneData, SceneReplay } from '#runtime/hall/scene.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { knownTo } from './own-view.ts';
   import Scene from './Scene.svelte';
 
@@ -48,9 +49,11 @@
   <div class="row wrap tight">
     <p class="soft" aria-live="polite">
       {#if moment}
-        <strong>Again, {at + 1} of {earlier.length + 1}:</strong>
-        {moment.seconds > 0 ? `${moment.seconds} s` : 'just'} before the result
-      {:else}{isOwnShown && own ? 'What your replica knew at the result' : heading}{/if}
+        <strong><Text value="Again, {at + 1} of {earlier.length + 1}:" /></strong>
+        <Text value="{moment.seconds > 0 ? `${moment.seconds} s` : 'just'} before the result" />
+      {:else}<Text
+          value={isOwnShown && own ? 'What your replica knew at the result' : heading}
+        />{/if}
     </p>
     <div class="buttons">
       {#if own}

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { ScenePaper } from '#runtime/hall/scene.ts';
   import { personColour } from '#ui/base/kit/colours.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import { sheetLinesMax, sheetsOf } from './sheets.ts';
 
   /** The newest pages of the printer. Each line has its sender's colour and its ticket. It needs no script. */
@@ -12,7 +13,7 @@
   {#each sheets as { page, isMixed, isContinued, lines } (lines[0]?.place)}
     <div class="sheet" class:mixed={isMixed}>
       <p class="head">
-        <span class="soft">Page {page}{isContinued ? ' goes on' : ''}</span>
+        <span class="soft"><Text value="Page {page}{isContinued ? ' goes on' : ''}" /></span>
         {#if isMixed}<strong class="tone-fail">mixed</strong>{/if}
       </p>
       {#each lines as { place, name, colour, isMarked, number, token, fate } (place)}
@@ -20,8 +21,10 @@
           <bdi class="ellipsis" translate="no">
             {#if isMarked}<mark class="named">{name}</mark>{:else}{name}{/if}
           </bdi>
-          {#if fate === 'refused'}<strong>refused</strong>{:else}<span>line {number}</span>{/if}
-          {#if token > 0}<span class="ticket ellipsis">ticket {token}</span>{/if}
+          {#if fate === 'refused'}<strong>refused</strong>{:else}<span>
+              <Text value="line {number}" />
+            </span>{/if}
+          {#if token > 0}<span class="ticket ellipsis"><Text value="ticket {token}" /></span>{/if}
         </p>
       {/each}
     </div>

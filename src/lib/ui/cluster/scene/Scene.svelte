@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Scene } from '#runtime/hall/scene.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import CutOff from './CutOff.svelte';
   import { hasSparseLogs, namesAcross, sidesOf } from './layout.ts';
   import PaperRoll from './PaperRoll.svelte';
@@ -39,20 +40,22 @@
         class:with-logs={scene.logWords}
         class:sparse={large && hasSparseLogs(scene)}
       >
-        {#if headline}<p class="headline">{headline}</p>{/if}
+        {#if headline}<p class="headline"><Text value={headline} /></p>{/if}
         {#if hasTable}<SceneSeats {scene} />{/if}
         {#if figures.length > 0}
           <div class="figures" class:alone={!scene.logWords && (!hasTable || seats.length <= 5)}>
             {#each figures as { label, value, share }, i (i)}
-              <span>{label}</span>
-              <b class:wide={share === null}>{value}</b>
+              <span><Text value={label} /></span>
+              <b class:wide={share === null}><Text {value} /></b>
               {#if share !== null}
                 <span class="bar"><span style:width="{100 * share}%"></span></span>
               {/if}
             {/each}
           </div>
         {/if}
-        {#if eraWord}<p class="era">The number in a circle is its {eraWord}.</p>{/if}
+        {#if eraWord}<p class="era">
+            <Text value="The number in a circle is its {eraWord}." />
+          </p>{/if}
       </div>
     {/if}
   </div>

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Scene } from '#runtime/hall/scene.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import { namesAcross, roundMax, type PlacedSeat } from './layout.ts';
   import SceneDisc from './SceneDisc.svelte';
   import SceneName from './SceneName.svelte';
@@ -59,8 +60,8 @@
     <div class="seat" style:left="{x}%" style:top="{y}%">
       <SceneDisc {seat} />
       <SceneName {seat} />
-      <span class="state" class:liar={seat.liar}>{stateWords(seat)}</span>
-      <span class="state">{arrowWords(one)}</span>
+      <span class="state" class:liar={seat.liar}><Text value={stateWords(seat)} /></span>
+      <span class="state"><Text value={arrowWords(one)} /></span>
     </div>
   {/each}
   {#each links.filter(([a, b]) => isCut(a, b)) as [a, b], i (i)}
@@ -69,7 +70,7 @@
   {/each}
   {#each isFlat ? [] : arrows as { a, b, text }, i (i)}
     {@const { x, y } = along(a, b, 0.64)}
-    <span class="tag" style:left={x} style:top={y}>{text}</span>
+    <span class="tag" style:left={x} style:top={y}><Text value={text} /></span>
   {/each}
 </div>
 

@@ -2,6 +2,7 @@
   import type { Scene } from '#runtime/hall/scene.ts';
   import { valueColour } from '#ui/base/kit/colours.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { sidesOf } from './layout.ts';
   import SceneDisc from './SceneDisc.svelte';
   import SceneName from './SceneName.svelte';
@@ -23,12 +24,12 @@
 
 {#if logWords}
   <p class="key">
-    <b>{logWords.place ? `Their logs, by ${logWords.place}` : 'Their logs'}</b>
+    <b><Text value={logWords.place ? `Their logs, by ${logWords.place}` : 'Their logs'} /></b>
     {#if entries.some(({ isCommitted }) => isCommitted)}
-      <span class="entry final"><Icon name="check" />{logWords.final}</span>
+      <span class="entry final"><Icon name="check" /><Text value={logWords.final} /></span>
     {/if}
     {#if entries.some(({ isCommitted }) => !isCommitted)}
-      <span class="entry">not {logWords.final}</span>
+      <span class="entry"><Text value="not {logWords.final}" /></span>
     {/if}
   </p>
 {/if}
@@ -39,7 +40,7 @@
       <div class="seat" class:silent={!logWords && seat.facts.length === 0}>
         <span class="disc"><SceneDisc {seat} /></span>
         <div class="who">
-          <SceneName {seat} /><span class="state">{stateWords(seat)}</span>
+          <SceneName {seat} /><span class="state"><Text value={stateWords(seat)} /></span>
         </div>
         <div class="has">
           {#each seat.log as entry, row (row)}
@@ -54,10 +55,12 @@
                 {logWords?.place ? `${entry.index}:` : ''}
                 {entry.text}
               </svelte:element>
-            {:else}<span class="entry none">{isLogKnown(seat) ? '' : '?'}</span>{/if}
+            {:else}<span class="entry none"><Text value={isLogKnown(seat) ? '' : '?'} /></span>{/if}
           {/each}
           {#each seat.facts as { sign, text }, row (row)}
-            <span class="fact {sign}"><Icon name={icons[sign]} /><span>{text}</span></span>
+            <span class="fact {sign}">
+              <Icon name={icons[sign]} /><span><Text value={text} /></span>
+            </span>
           {/each}
         </div>
       </div>
@@ -65,7 +68,9 @@
   {/each}
 </div>
 {#each scene.cuts as ends, i (i)}
-  <p class="cut">Cut: the link between {ends.map((end) => scene.seats[end]?.name).join(' and ')}</p>
+  <p class="cut">
+    <Text value="Cut: the link between {ends.map((end) => scene.seats[end]?.name).join(' and ')}" />
+  </p>
 {/each}
 
 <style>

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import { isBookFull, type EventLine } from '#ui/cluster/model/story/event-book.ts';
   import { folded } from '#ui/cluster/model/story/folded.ts';
   import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
@@ -74,7 +75,7 @@
           aria-pressed={only === tone}
           onclick={() => (only = tone)}
         >
-          {label}
+          <Text value={label} />
         </button>
       {/each}
     </div>
@@ -94,9 +95,11 @@
         <EventRow {line} {position} />
       {:else}
         <p class="soft">
-          <span></span>{isBookFull(events)
-            ? 'The list no longer reaches back so far.'
-            : 'No events yet.'}
+          <span></span><Text
+            value={isBookFull(events)
+              ? 'The list no longer reaches back so far.'
+              : 'No events yet.'}
+          />
         </p>
       {/each}
       {#if position < Infinity}<p class="here small">You are here</p>{/if}

@@ -5,6 +5,7 @@
   import { clock } from '#ui/base/kit/words/durations.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import Why from '#ui/base/kit/glossary/Why.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** One event, a link to its moment. */
   interface Props {
@@ -25,9 +26,11 @@
   onmousedown={(event) => event.preventDefault()}
   onclick={({ defaultPrevented }) => defaultPrevented || lookBack().show(line.moment)}
 >
-  <button type="button" tabindex="-1"><time class="number small">{clock(line.at)}</time></button>
+  <button type="button" tabindex="-1">
+    <time class="number small"><Text value={clock(line.at)} /></time>
+  </button>
   <span>
-    {#if word !== ''}<i class="small">{word}</i>{/if}
+    {#if word !== ''}<i class="small"><Text value={word} /></i>{/if}
     <Explained text={line.text} />
     {#if line.why}<Why about={line.text} why={line.why} />{/if}
   </span>

@@ -4,6 +4,7 @@
   import { spendingOf } from '#ui/cluster/lies/budget.ts';
   import { whyLiars } from '#ui/cluster/model/reasons.ts';
   import Why from '#ui/base/kit/glossary/Why.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** One box for each fault that the protocol tolerates, filled when the fault occurs, and the same in words. */
   interface Props {
@@ -26,11 +27,16 @@
     <span class="boxes" aria-hidden="true">
       {#each { length: boxes } as _, i (i)}
         <i class={spending.spent[i] ?? 'free'} class:over={i >= spending.tolerated}>
-          {spending.spent[i] === 'declared' ? '≠' : spending.spent[i] === 'away' ? '×' : ''}
+          <Text
+            value={spending.spent[i] === 'declared' ? '≠' : spending.spent[i] === 'away' ? '×' : ''}
+          />
         </i>
       {/each}
     </span>
-    <span>{spending.text} <Why about={spending.text} why={whyLiars(budget.f)} /></span>
+    <span>
+      <Text value={spending.text} />
+      <Why about={spending.text} why={whyLiars(budget.f)} />
+    </span>
   </span>
 {/if}
 

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { shortList } from '#ui/base/kit/words/names.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import { placeWords } from '#ui/cluster/model/forks.ts';
   import type { SeatView } from '#ui/cluster/model/seat.ts';
 
@@ -22,15 +23,17 @@
 
 {#if fork}
   <div class="wash-fail small" role="group" aria-label="Replicas disagree">
-    <p><strong>A fork: replicas disagree on {placeWords(fork)}.</strong></p>
+    <p><strong><Text value="A fork: replicas disagree on {placeWords(fork)}." /></strong></p>
     <ul class="wrap">
       {#each sides.slice(0, 4) as { digest, names } (digest)}
-        <li>{names}: <span class="mono" translate="no">{digest}</span></li>
+        <li><Text value="{names}:" /> <span class="mono" translate="no">{digest}</span></li>
       {/each}
     </ul>
     <p>
-      These digests have no signatures, so they convict nobody.
-      {isOnTwoSides ? 'A replica on two sides has executed both, one after a restart.' : ''}
+      <Text
+        value="These digests have no signatures, so they convict nobody.
+        {isOnTwoSides ? 'A replica on two sides has executed both, one after a restart.' : ''}"
+      />
     </p>
   </div>
 {/if}

@@ -10,6 +10,7 @@
   import { conditionWords, deviceWords } from '#ui/cluster/model/seat-words.ts';
   import { paceWords, slowSentence } from '#ui/cluster/model/slowness.ts';
   import { duration } from '#ui/base/kit/words/durations.ts';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** Everything that this screen knows about one seat. */
   interface Props {
@@ -47,30 +48,32 @@
 </script>
 
 <Sheet title="{seat.name}{seat.mine ? ' (you)' : ''}" {onClose}>
-  <p class:tone-unknown={seat.stale || seat.slow !== null}>{heard}</p>
-  {#if seat.bot !== ''}<p>Nobody took this seat. It is held by {seat.bot}.</p>{/if}
+  <p class:tone-unknown={seat.stale || seat.slow !== null}><Text value={heard} /></p>
+  {#if seat.bot !== ''}<p><Text value="Nobody took this seat. It is held by {seat.bot}." /></p>{/if}
   {#if summary?.assumptionBroken}<p class="tone-fail">
       <strong>Stopped voting.</strong>
-      Its replica says: “{summary.assumptionBroken}”
+      <Text value="Its replica says: “{summary.assumptionBroken}”" />
     </p>{/if}
 
   <dl class="facts number">
     <dt>Machine</dt>
-    <dd>{[conditionWords[seat.condition], ...deviceWords(seat)].join(', ')}</dd>
+    <dd><Text value={[conditionWords[seat.condition], ...deviceWords(seat)].join(', ')} /></dd>
     {#if seat.pace !== null}
       <dt>Tab</dt>
-      <dd>{paceWords(seat.pace)}</dd>
+      <dd><Text value={paceWords(seat.pace)} /></dd>
     {/if}
     {#if seat.link !== null}
       <dt>Link from here</dt>
-      <dd class="tone-{linkTones[seat.link.state]}">{linkWords(seat.link)}</dd>
+      <dd class="tone-{linkTones[seat.link.state]}"><Text value={linkWords(seat.link)} /></dd>
     {/if}
     {#if summary}
       {#each facts as { label, value, era } (label)}
         <dt><Explained text={label} /></dt>
         <dd>
           {#if era === undefined}<Explained text={value} />{:else}
-            <span class="term" style:background={eraColour(era, words.firstEra)}>{value}</span>
+            <span class="term" style:background={eraColour(era, words.firstEra)}>
+              <Text {value} />
+            </span>
           {/if}
         </dd>
       {/each}
@@ -82,8 +85,8 @@
       <h3>What the others hold, as far as it knows</h3>
       <ul class="match number">
         {#each match as other (other.id)}<li>
-            <span>{other.name}</span> to {words.entry}
-            {other.index}
+            <span><Text value={other.name} /></span>
+            <Text value="to {words.entry} {other.index}" />
           </li>{/each}
       </ul>
     </section>
@@ -96,12 +99,15 @@
     {:else}
       <ul class="match">
         {#each faults as fault (fault.peer)}
-          <li><span>To {nameOf(fault.peer)}</span> <span class="tone-fail">{fault.words}</span></li>
+          <li>
+            <span><Text value="To {nameOf(fault.peer)}" /></span>
+            <span class="tone-fail"><Text value={fault.words} /></span>
+          </li>
         {/each}
       </ul>
     {/if}
   </section>
-  <p class="small soft">Replica <code translate="no">{seat.id}</code></p>
+  <p class="small soft"><Text value="Replica" /> <code translate="no">{seat.id}</code></p>
 </Sheet>
 
 <style>

@@ -4,6 +4,7 @@
   import { colourOf } from '#ui/cluster/model/values.ts';
   import { getLookBack } from '#ui/cluster/time/context.ts';
   import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** The replicated state as one replica holds it. New values flash in their colour. */
   interface Props {
@@ -48,18 +49,19 @@
 <ScrollRegion role="group" label="Stored data" {@attach settle}>
   {#if store.total + since.length === 0}
     <p class="soft small">
-      Nothing is stored yet.
-      {#if !lookBack().picture}Write something: <code translate="no">put colour = teal</code>{/if}
+      <Text value="Nothing is stored yet." />
+      {#if !lookBack().picture}<Text value="Write something:" />
+        <code translate="no">put colour = teal</code>{/if}
     </p>
   {:else}
     <table class:pairs={!now}>
       <caption class="unseen">
-        Keys and values as {store.holder} holds them, the newest first
+        <Text value="Keys and values as {store.holder} holds them, the newest first" />
       </caption>
       <thead class:unseen={!now}>
         <tr>
           <th scope="col">Key</th>
-          <th scope="col">{now ? 'Then' : 'Value'}</th>
+          <th scope="col"><Text value={now ? 'Then' : 'Value'} /></th>
           {#if now}<th scope="col">Now</th>{/if}
         </tr>
       </thead>

@@ -3,6 +3,7 @@
   import type { MoveActions } from './facilitation.ts';
   import ConfirmButton from '#ui/base/kit/ConfirmButton.svelte';
   import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** What people can do when all facilitators are gone: stay, open a new room, or follow somebody who did. */
   interface Props {
@@ -32,7 +33,7 @@
     aria-haspopup="dialog"
     onclick={() => (isOpen = true)}
   >
-    {first ? `${first.name} invites you to a new room` : 'Move to a new room'}
+    <Text value={first ? `${first.name} invites you to a new room` : 'Move to a new room'} />
   </button>
 {/if}
 
@@ -48,14 +49,14 @@
       {/if}
       {#each invitations as invitation (invitation.from)}
         <div class="choice wrap">
-          <p><bdi>{invitation.name}</bdi> has opened a new room, and runs it.</p>
+          <p><bdi><Text value={invitation.name} /></bdi> has opened a new room, and runs it.</p>
           <button
             class="primary"
             type="button"
             disabled={isOffline}
             onclick={() => actions.acceptInvitation(invitation)}
           >
-            Join {invitation.name}
+            <Text value="Join {invitation.name}" />
           </button>
           <button type="button" onclick={() => actions.declineInvitation(invitation.from)}>
             Ignore
@@ -63,7 +64,12 @@
         </div>
       {/each}
       <div class="choice wrap">
-        <p>{first ? 'Or open' : 'Open'} a room that you run. Everybody here gets an invitation.</p>
+        <p>
+          <Text
+            value="{first ? 'Or open' : 'Open'} a room that you run. Everybody here gets an
+            invitation."
+          />
+        </p>
         <ConfirmButton
           label="Open a new room"
           confirm="Leave this room?"

@@ -3,6 +3,7 @@
   import type { MoveActions } from './facilitation.ts';
   import NewRoom from './NewRoom.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { absenceSentence, betweenSentence, nextEpochSentence, thawSentence } from './words.ts';
 
   /** Important notes for everybody: problems, and what blocks the room, until when, and who can end it. */
@@ -14,27 +15,33 @@
   const { absences, frozenUntil, isBetweenEpochs, isByHand } = $derived(header.facilitation);
 </script>
 
-{#if header.problem !== ''}<p class="note problem row wrap" role="alert">{header.problem}</p>{/if}
+{#if header.problem !== ''}<p class="note problem row wrap" role="alert">
+    <Text value={header.problem} />
+  </p>{/if}
 {#each absences as absence (absence.home)}
   <!-- Not read aloud at each change: it counts the seconds. -->
   <div class="note gone row wrap">
     <Icon name="warning" size={18} />
-    <span class="number" role="status" aria-live="off">{absenceSentence(absence, header)}</span>
+    <span class="number" role="status" aria-live="off">
+      <Text value={absenceSentence(absence, header)} />
+    </span>
     {#if header.facilitation.mayMove && absence.home === ''}<NewRoom {header} {actions} />{/if}
   </div>
 {/each}
 {#if header.nextEpoch?.isLate}
   <p class="note gone row wrap" role="status">
-    <Icon name="epoch" size={18} /><span>{nextEpochSentence(header.nextEpoch, header)}</span>
+    <Icon name="epoch" size={18} /><span>
+      <Text value={nextEpochSentence(header.nextEpoch, header)} />
+    </span>
   </p>
 {:else if isBetweenEpochs && !header.nextEpoch}
   <p class="note gone row wrap" role="status">
-    <Icon name="epoch" size={18} /><span>{betweenSentence(header)}</span>
+    <Icon name="epoch" size={18} /><span><Text value={betweenSentence(header)} /></span>
   </p>
 {/if}
 {#if frozenUntil !== null}
   <p class="note row wrap" class:hand={isByHand} role="status">
-    <Icon name="snow" size={18} /><span class="number">{thawSentence(header)}</span>
+    <Icon name="snow" size={18} /><span class="number"><Text value={thawSentence(header)} /></span>
   </p>
 {/if}
 

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { SignalingView } from './signaling.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** Whether the signaling server is reachable. Newcomers need it to join; a running room does not. */
   interface Props {
@@ -18,8 +19,8 @@
 
 <span class="note small" class:bad role="status" title={signaling.text}>
   {#if bad}<Icon name="warning" size={16} />{/if}
-  <span>{words[signaling.state]}</span>
-  {#if bad && signaling.text !== ''}<span class="why">{signaling.text}</span>{/if}
+  <span><Text value={words[signaling.state]} /></span>
+  {#if bad && signaling.text !== ''}<span class="why"><Text value={signaling.text} /></span>{/if}
 </span>
 
 <style>

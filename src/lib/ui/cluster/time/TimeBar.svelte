@@ -8,6 +8,7 @@
   import type { Snippet } from 'svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
   import { ago, clock, duration, wallClockOf } from '#ui/base/kit/words/durations.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import { getLookBack } from './context.ts';
   import { pageEnd } from './strip.ts';
   import TimeControls from './TimeControls.svelte';
@@ -54,14 +55,14 @@
     {#if status}
       {@render status()}
     {:else if !header}
-      <b>{clock(wallClockOf(lookBack.run, lookBack.position))}</b>
-      <span>{duration(lookBack.position - first)} of {duration(now - first)}</span>
+      <b><Text value={clock(wallClockOf(lookBack.run, lookBack.position))} /></b>
+      <span><Text value="{duration(lookBack.position - first)} of {duration(now - first)}" /></span>
     {:else if past}
       {@const guide =
         header.facilitation.facilitators.length > 1 ? 'A facilitator' : header.facilitatorName}
-      <b>{ago(now - lookBack.position)}</b>
+      <b><Text value={ago(now - lookBack.position)} /></b>
       <span>
-        {lookBack.isFollowing ? `${guide} shows you this` : 'the room goes on'}
+        <Text value={lookBack.isFollowing ? `${guide} shows you this` : 'the room goes on'} />
       </span>
     {:else}
       <b>Live</b> <span>drag to look back</span>
@@ -72,7 +73,9 @@
   {/if}
   {#if past && header?.facilitator}
     <button type="button" aria-pressed={lookBack.isShared} onclick={() => lookBack.share()}>
-      <Icon name="screen" />{lookBack.isShared ? 'Everybody sees this' : 'Show this to everybody'}
+      <Icon name="screen" /><Text
+        value={lookBack.isShared ? 'Everybody sees this' : 'Show this to everybody'}
+      />
     </button>
   {/if}
   {#if past && header}

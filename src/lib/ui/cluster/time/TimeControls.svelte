@@ -3,6 +3,7 @@
   import { milestonesOf } from './run.ts';
   import { timeAction } from '#ui/base/kit/keys.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** The buttons and keys of a video player. */
   interface Props {
@@ -53,7 +54,7 @@
     disabled={!past && by > 0}
     onclick={() => step(by, stops)}
   >
-    <Icon name={icons[by > 0 ? 1 : 0]} />{stops === 'events' ? 'Step' : 'Jump'}
+    <Icon name={icons[by > 0 ? 1 : 0]} /><Text value={stops === 'events' ? 'Step' : 'Jump'} />
   </button>
 {/snippet}
 
@@ -72,12 +73,12 @@
     {@render stepper(-1, 'milestones', 'Earlier important event', 'Shift ←')}
     {@render stepper(-1, 'events', 'Earlier event', '←')}
     <button class="tool play" type="button" title="Space" onclick={() => lookBack.toggle()}>
-      <Icon name={isPlaying ? 'pause' : 'play'} />{isPlaying ? pause : 'Play'}
+      <Icon name={isPlaying ? 'pause' : 'play'} /><Text value={isPlaying ? pause : 'Play'} />
     </button>
     {@render stepper(1, 'events', 'Later event', '→')}
     {@render stepper(1, 'milestones', 'Later important event', 'Shift →')}
     <label class="number">
-      <span>Speed {speed}</span>
+      <span><Text value="Speed {speed}" /></span>
       <input
         type="range"
         max={playbackRates.length - 1}

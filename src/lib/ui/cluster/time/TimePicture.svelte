@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import { milestonesOf, type RunOfPictures } from './run.ts';
   import * as strip from './strip.ts';
 
@@ -64,7 +65,7 @@
         style:translate="{band.from + 5}px {middle + gap}px"
         style:max-width="{band.to - band.from - 6}px"
       >
-        {strip.bandWords(band)}
+        <Text value={strip.bandWords(band)} />
       </p>
     {/if}
   {/each}
@@ -74,7 +75,7 @@
       style:translate="{x + 6}px"
       style:max-width="{(labels[i - 1]?.x ?? frame.width) - x - 8}px"
     >
-      {text}
+      <Text value={text} />
     </p>
   {/each}
 </div>

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { LookBack } from './look-back.svelte.ts';
   import { ago, clock, wallClockOf } from '#ui/base/kit/words/durations.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import { eventNear, timeAt, xOf } from './strip.ts';
   import TimePicture from './TimePicture.svelte';
 
@@ -60,19 +61,19 @@
   {#if width > 0}<TimePicture {run} {frame} />{/if}
   <p class="scale number" class:past>
     {#if lookBack.isOpen}
-      <span>{ago(now - from)}</span>
-      <span>{to > now ? '' : now - to < 1_000 ? 'now' : ago(now - to)}</span>
+      <span><Text value={ago(now - from)} /></span>
+      <span><Text value={to > now ? '' : now - to < 1_000 ? 'now' : ago(now - to)} /></span>
     {:else}
-      <span>{dated(from)}</span>
-      <span>{dated(to)}</span>
+      <span><Text value={dated(from)} /></span>
+      <span><Text value={dated(to)} /></span>
     {/if}
   </p>
   <i class="playhead" style:translate="{past ? xOf(frame, at) : width}px"></i>
   {#if pointed !== null}
     <p class="tip small" class:left={pointed > width / 2} style:translate="{pointed}px">
       <span>
-        <b class="number">{dated(near?.moment ?? timeAt(frame, pointed))}</b>
-        {near?.text ?? ''}
+        <b class="number"><Text value={dated(near?.moment ?? timeAt(frame, pointed))} /></b>
+        <Text value={near?.text ?? ''} />
       </span>
     </p>
   {/if}

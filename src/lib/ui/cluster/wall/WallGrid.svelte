@@ -1,5 +1,6 @@
 <script lang="ts">
   import { fit } from '#ui/base/kit/fit.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import type { WallTable } from '#ui/cluster/protocols/wall-table.ts';
   import { wallGridOf } from './tables.ts';
 
@@ -13,7 +14,7 @@
 </script>
 
 <div style:--size={size} {@attach fit}>
-  <h2 data-spare={isBySeat ? 1 : undefined}>{table.title}</h2>
+  <h2 data-spare={isBySeat ? 1 : undefined}><Text value={table.title} /></h2>
   {#if table.facts.length > 0}
     <table class:lined={isBySeat}>
       <thead>
@@ -21,7 +22,9 @@
           <td style:width="{Math.min(isBySeat ? 9.5 : 7.5, 0.4 + 0.68 * headLength)}em"></td>
           {#each heads as head, i (i)}
             <th scope="col">
-              <span class:ellipsis={!isBySeat} translate={isBySeat ? undefined : 'no'}>{head}</span>
+              <span class:ellipsis={!isBySeat} translate={isBySeat ? undefined : 'no'}>
+                <Text value={head} />
+              </span>
             </th>
           {/each}
         </tr>
@@ -29,7 +32,7 @@
       <tbody>
         {#each lines as { head, cells }, i (i)}
           <tr data-spare={2 + (isBySeat ? lines.length - i : i)}>
-            <th scope="row"><span class:ellipsis={isBySeat}>{head}</span></th>
+            <th scope="row"><span class:ellipsis={isBySeat}><Text value={head} /></span></th>
             {#each cells as cell, at (at)}
               <td>
                 {#if cell}
@@ -40,7 +43,7 @@
                     style:--colour={cell.colour}
                     translate={cell.colour ? 'no' : undefined}
                   >
-                    {cell.text}
+                    <Text value={cell.text} />
                   </span>
                   {#if cell.state === 'done'}<i class="unseen">(final)</i>{/if}
                 {/if}
@@ -51,7 +54,7 @@
       </tbody>
     </table>
   {/if}
-  {#if table.note}<p class="soft" data-spare="0">{table.note}</p>{/if}
+  {#if table.note}<p class="soft" data-spare="0"><Text value={table.note} /></p>{/if}
 </div>
 
 <style>

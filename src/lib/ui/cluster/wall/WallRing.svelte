@@ -1,6 +1,7 @@
 <script lang="ts">
   import { eraColour } from '#ui/base/kit/colours.ts';
   import { initials } from '#ui/base/kit/words/names.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import type { FlightView } from '#ui/cluster/model/flights.ts';
   import { eraOf } from '#ui/cluster/model/instances.ts';
   import type { SeatView } from '#ui/cluster/model/seat.ts';
@@ -122,16 +123,16 @@
             class="tone-{tone}"
             class:large={labelWidth > Math.max(10, 0.8 * text.length)}
           >
-            {text}
+            <Text value={text} />
           </span>{/if}
       </div>
     {/each}
   {/if}
 </div>
 {#if seats.length > 9}
-  <p class="key">{statesSentence(seats, room.screen)}</p>
+  <p class="key"><Text value={statesSentence(seats, room.screen)} /></p>
 {:else if hasEras}
-  <p class="key soft">The number in a circle is its {terms.era}.</p>
+  <p class="key soft"><Text value="The number in a circle is its {terms.era}." /></p>
 {/if}
 
 <style>

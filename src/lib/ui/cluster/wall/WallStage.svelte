@@ -2,6 +2,7 @@
   import type { Jargon } from '#features/workshop/lessons/jargon.ts';
   import type { LessonStep } from '#features/workshop/lessons/lesson.ts';
   import Guarded from '#ui/base/kit/Guarded.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { getPeople } from '#ui/cluster/model/people-context.ts';
   import { roomProtocol, setRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import type { WallPart, WallTable } from '#ui/cluster/protocols/wall-table.ts';
@@ -81,11 +82,10 @@
 <div class="stage" class:past={!isSimulated && lookBack().picture !== null}>
   <Guarded>
     {#if warning}
-      <p class="lie wash-fail" role="status">{warning}</p>
+      <p class="lie wash-fail" role="status"><Text value={warning} /></p>
     {:else if lie || isForked}
       <p class="lie wash-fail" role="status">
-        {lie}
-        {isForked ? 'The computers now disagree on what is final.' : ''}
+        <Text value="{lie} {isForked ? 'The computers now disagree on what is final.' : ''}" />
       </p>
     {/if}
     <div class="parts">

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { ago } from '#ui/base/kit/words/durations.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import { getLookBack } from '#ui/cluster/time/context.ts';
   import type { Moment } from '#ui/cluster/time/run.ts';
   import TimeControls from '#ui/cluster/time/TimeControls.svelte';
@@ -61,14 +62,14 @@
     />
     {#each marks as { at, share, left, text } (at)}
       <i style:left="{100 * share}%"></i>
-      {#if text}<span class="soft" style:left="{100 * left}%">{text}</span>{/if}
+      {#if text}<span class="soft" style:left="{100 * left}%"><Text value={text} /></span>{/if}
     {/each}
   </div>
   {#if isPast}
-    <b class="number">{ago(now - lookBack.position)}</b>
+    <b class="number"><Text value={ago(now - lookBack.position)} /></b>
     {#if isFacilitator}
       <button type="button" aria-pressed={lookBack.isShared} onclick={() => lookBack.share()}>
-        {lookBack.isShared ? 'Everybody sees this' : 'Show this to everybody'}
+        <Text value={lookBack.isShared ? 'Everybody sees this' : 'Show this to everybody'} />
       </button>
     {/if}
     <button class="primary" type="button" onclick={() => lookBack.live()}>Back to live</button>

@@ -2,6 +2,7 @@
   import type { MemberId } from '#protocols/shared/contract/ids.ts';
   import type { BotsView } from './bots.ts';
   import { count } from '#ui/base/kit/words/amounts.ts';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** Adds and removes bots, which fill seats that nobody takes. */
   interface Props {
@@ -28,7 +29,7 @@
     >
       −
     </button>
-    <span class="number" role="status">{count(view.bots.length, 'bot')}</span>
+    <span class="number" role="status"><Text value={count(view.bots.length, 'bot')} /></span>
     <button
       type="button"
       aria-label="One bot more"
@@ -43,10 +44,10 @@
       disabled={view.missing === 0 || view.fullBecause !== null}
       onclick={() => onAdd(view.missing)}
     >
-      Fill up to {view.enough} seats
+      <Text value="Fill up to {view.enough} seats" />
     </button>
   </div>
-  {#if view.fullBecause !== null}<p class="small soft">{view.fullBecause}</p>{/if}
+  {#if view.fullBecause !== null}<p class="small soft"><Text value={view.fullBecause} /></p>{/if}
 </fieldset>
 
 <style>

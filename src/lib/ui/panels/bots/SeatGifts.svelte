@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import type { SeatGift } from './bots.ts';
 
   /** Gives the seat of a bot to a latecomer. */
@@ -14,9 +15,9 @@
   {#each gifts as gift (gift.person.id)}
     <li class="stack tight">
       <button type="button" aria-describedby="{id}-{gift.person.id}" onclick={() => onGive(gift)}>
-        Give {gift.bot.name}’s seat to {gift.person.name}
+        <Text value="Give {gift.bot.name}’s seat to {gift.person.name}" />
       </button>
-      <p id="{id}-{gift.person.id}" class="small soft">{gift.forecast}</p>
+      <p id="{id}-{gift.person.id}" class="small soft"><Text value={gift.forecast} /></p>
     </li>
   {/each}
 </ul>

@@ -21,6 +21,7 @@
   import type { StagePicture } from '#ui/cluster/time/run.ts';
   import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import { count } from '#ui/base/kit/words/amounts.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import { whyWaiting } from '#ui/cluster/model/reasons.ts';
 
   /** The controls of one replica and its client, with the evidence against liars. */
@@ -75,7 +76,7 @@
       <p class="watching">
         <strong>You watch.</strong>
         <Explained text={view.header.unseatedBecause} />
-        {room.screen.instances ? '' : 'Your commands count like everybody’s.'}
+        <Text value={room.screen.instances ? '' : 'Your commands count like everybody’s.'} />
       </p>
     {/if}
   </div>
@@ -89,7 +90,7 @@
     {@render files?.()}
     {#if mine?.summary?.assumptionBroken}
       <p class="broken wash-fail small" role="alert" data-panel="mine">
-        It stopped voting. {mine.summary.assumptionBroken}
+        <Text value="It stopped voting. {mine.summary.assumptionBroken}" />
       </p>
     {/if}
     {#if mine && hasTray(mine)}
@@ -165,7 +166,7 @@
     {#if view.asked !== ''}
       <div data-panel="mine">
         <Panel title="You asked">
-          <p class="small" role="status">{view.asked}</p>
+          <p class="small" role="status"><Text value={view.asked} /></p>
         </Panel>
       </div>
     {/if}

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { LeaderAction, LeadershipMember } from './leadership.ts';
   import ConfirmButton from '#ui/base/kit/ConfirmButton.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** For the person whose replica leads: hand over, admit latecomers, and remove members that are gone. */
   interface Props {
@@ -21,7 +22,8 @@
   {#each members as member (member.id)}
     <li class="stack tight">
       <p class="who">
-        <strong>{member.name}</strong> <span class="small soft">{standings[member.standing]}</span>
+        <strong translate="no">{member.name}</strong>
+        <span class="small soft"><Text value={standings[member.standing]} /></span>
       </p>
       <div class="acts">
         {#each member.acts as act, i (act.label)}
@@ -41,11 +43,14 @@
               disabled={act.disabledBecause !== null}
               onclick={() => onAct(act.operation)}
             >
-              {act.label === 'Hand over' ? 'Hand over to' : act.label}
-              {member.name}
+              <Text
+                value="{act.label === 'Hand over' ? 'Hand over to' : act.label} {member.name}"
+              />
             </button>
           {/if}
-          <p id={said} class="small soft number">{act.disabledBecause ?? act.forecast}</p>
+          <p id={said} class="small soft number">
+            <Text value={act.disabledBecause ?? act.forecast} />
+          </p>
         {/each}
       </div>
     </li>

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { noFault, type LinkChange, type LinkFault } from '#runtime/controls/link-fault.ts';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** All faults that people can put on one link. Each control takes effect at once. */
   interface Props {
@@ -43,7 +44,7 @@
 
 <div class="editor stack tight">
   <fieldset>
-    <legend class="small">Cut the link to {name}</legend>
+    <legend class="small"><Text value="Cut the link to {name}" /></legend>
     {#each ways as way (way.label)}
       <label class:chosen={fault.cut === way.cut}>
         <input
@@ -53,16 +54,16 @@
           checked={fault.cut === way.cut}
           onchange={() => onChange({ peer: fault.peer, cut: way.cut })}
         />
-        {way.label}
+        <Text value={way.label} />
       </label>
     {/each}
   </fieldset>
   {#each dials as dial (dial.field)}
     {@const value = fault[dial.field] / scales[dial.unit]}
     <div class="dial">
-      <label for="{id}-{dial.field}">{dial.label}</label>
+      <label for="{id}-{dial.field}"><Text value={dial.label} /></label>
       <output class="number small" for="{id}-{dial.field}" class:hurt={value > 0}>
-        {shown(value, dial.unit)}
+        <Text value={shown(value, dial.unit)} />
       </output>
       <input
         id="{id}-{dial.field}"

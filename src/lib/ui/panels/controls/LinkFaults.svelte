@@ -4,6 +4,7 @@
   import { noFault, type LinkChange, type LinkFault } from '#runtime/controls/link-fault.ts';
   import type { SeatView } from '#ui/cluster/model/seat.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import LinkFaultEditor from './LinkFaultEditor.svelte';
   import { faultWords } from '#ui/cluster/model/link-words.ts';
 
@@ -35,7 +36,7 @@
             <span class="turn"><Icon name="down" size={16} /></span>
             <span class="to ellipsis" translate="no">{peer.name}</span>
             <span class="small words" class:hurt={words !== ''}>
-              {words === '' ? 'no fault' : words}
+              <Text value={words === '' ? 'no fault' : words} />
             </span>
           </button>
           <button
@@ -47,9 +48,9 @@
               : `Cut off ${peer.name}`}
             onclick={() => onChange({ peer: peer.id, cut: fault.cut === 'both' ? null : 'both' })}
           >
-            <Icon name={fault.cut === 'both' ? 'heal' : 'cut'} />{fault.cut === 'both'
-              ? 'Heal'
-              : 'Cut'}
+            <Icon name={fault.cut === 'both' ? 'heal' : 'cut'} /><Text
+              value={fault.cut === 'both' ? 'Heal' : 'Cut'}
+            />
           </button>
         </div>
         {#if opened === peer.id}<LinkFaultEditor {fault} name={peer.name} {onChange} />{/if}

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import { getPeople } from '#ui/cluster/model/people-context.ts';
   import type { SeatView } from '#ui/cluster/model/seat.ts';
   import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
@@ -14,7 +15,9 @@
   {#await losses() then { lostWrites }}
     {@const mine = lostWrites(seats, people).filter(({ isMine }) => isMine)}
     <div role="status" aria-label="My lost writes">
-      {#each mine.slice(0, 2) as { text }, i (i)}<p class="small tone-fail">{text}</p>{/each}
+      {#each mine.slice(0, 2) as { text }, i (i)}<p class="small tone-fail">
+          <Text value={text} />
+        </p>{/each}
     </div>
   {:catch}
     <p class="small soft">This protocol’s picture could not be loaded.</p>

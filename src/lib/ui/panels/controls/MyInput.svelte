@@ -8,6 +8,7 @@
   import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import { isGone } from '#ui/cluster/model/seat.ts';
   import { shortList } from '#ui/base/kit/words/names.ts';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** A person's part in a protocol without a log: the own input, and what the own replica makes of it. */
   interface Props {
@@ -41,8 +42,9 @@
 
 <p role="status">
   {#if last && last.decision !== null}
-    Your replica decided <strong>{instances.values[last.decision]}</strong> in {terms.entry}
-    {last.instance}.
+    <Text value="Your replica decided" />
+    <strong><Text value={instances.values[last.decision]} /></strong>
+    <Text value="in {terms.entry} {last.instance}." />
   {/if}
   <Explained text={status} />
 </p>
@@ -56,7 +58,7 @@
         onclick={() =>
           mayGive && open && operate({ type: 'propose', instance: open.instance, value })}
       >
-        {instances.values[value]}
+        <Text value={instances.values[value]} />
       </button>
     {/each}
   </div>

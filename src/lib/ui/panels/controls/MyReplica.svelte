@@ -13,6 +13,7 @@
   import ClockChoice from './device/ClockChoice.svelte';
   import DiskChoice from './device/DiskChoice.svelte';
   import { media } from '#ui/base/kit/styles/media.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import DiskTray, { hasTray } from './device/DiskTray.svelte';
   import ReplicaButton from './ReplicaButton.svelte';
   import type { ControlsView } from './view.ts';
@@ -85,8 +86,13 @@
   <header class="row spread">
     <h2>My replica</h2>
     <p class="small soft number ellipsis">
-      <strong translate="no">{seat.name}</strong> · {standing(seat, words)}
-      {#if seat.summary && seat.summary.keys === undefined}· {words.era} {eraOf(seat.summary)}{/if}
+      <strong translate="no">{seat.name}</strong>
+      <Text
+        value="· {standing(seat, words)}
+          {seat.summary && seat.summary.keys === undefined
+          ? `· ${words.era} ${eraOf(seat.summary)}`
+          : ''}"
+      />
     </p>
   </header>
   <div class="buttons">
@@ -100,17 +106,17 @@
     {/each}
   </div>
   <div id="{id}-forecast" class="forecast small number" class:replaced={choice !== null}>
-    <p class="tone-unknown refusal" role="status">{refusal}</p>
+    <p class="tone-unknown refusal" role="status"><Text value={refusal} /></p>
     {#if refusal === '' && phone.current && hasTray(seat)}
       <DiskTray {seat} />
     {:else if refusal === ''}
-      <p>{count} <strong><Explained text={outcome} /></strong></p>
+      <p><Text value={count} /> <strong><Explained text={outcome} /></strong></p>
     {/if}
   </div>
   {#if choice !== null}
     <div class="choice stack" role="group" aria-label={choice}>
       <div class="title row spread">
-        <h2>{choice}</h2>
+        <h2><Text value={choice} /></h2>
         <button class="quiet" type="button" onclick={close}>Cancel</button>
       </div>
       <Guarded>

@@ -5,6 +5,7 @@
   import type { SeatView } from '#ui/cluster/model/seat.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** Cuts the cluster in two: a tap moves a replica to the other side, and one press cuts all links between the sides. */
   interface Props {
@@ -40,16 +41,18 @@
           aria-label="{name}, on the {moved[id] ? 'left' : 'right'}"
           onclick={() => (moved[id] = !moved[id])}
         >
-          {name}
+          <Text value={name} />
         </button>
       {/each}
     </div>
     <div class="end stack">
       <p class="small" role="status">
-        {isReady ? partitionForecast([left, right], quorum) : 'Each side needs somebody.'}
+        <Text
+          value={isReady ? partitionForecast([left, right], quorum) : 'Each side needs somebody.'}
+        />
       </p>
       <button class="primary number" type="button" disabled={!isReady} onclick={cut}>
-        <Icon name="cut" />Cut {left.length} | {right.length}
+        <Icon name="cut" /><Text value="Cut {left.length} | {right.length}" />
       </button>
     </div>
   </Sheet>

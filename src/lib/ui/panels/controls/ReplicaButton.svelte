@@ -1,5 +1,6 @@
 <script lang="ts">
   import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import type { ButtonView } from './buttons.ts';
 
   /** One of the six buttons of a replica. */
@@ -26,7 +27,7 @@
   aria-describedby={opens ? undefined : describedBy}
   onclick={({ detail }) => detail < 2 && onPress()}
 >
-  <Icon name={icon} />{label}
+  <Icon name={icon} /><Text value={label} />
 </button>
 
 <style>

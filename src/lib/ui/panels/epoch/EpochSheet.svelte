@@ -11,6 +11,7 @@
   import RulesPicker from './RulesPicker.svelte';
   import Sheet from '#ui/base/kit/Sheet.svelte';
   import { count } from '#ui/base/kit/words/amounts.ts';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** Plans the next epoch: its voters, protocol, pace and initial state. */
   interface Props {
@@ -51,9 +52,12 @@
 
 <Sheet title="Epoch {header.epoch + 1}" {onClose}>
   <p class="soft small">
-    {hasLog(running)
-      ? 'The running cluster first commits its own end. Then the next one begins.'
-      : 'The running cluster stops at once, and the next one begins.'} Nobody has to join again.
+    <Text
+      value="{hasLog(running)
+        ? 'The running cluster first commits its own end. Then the next one begins.'
+        : 'The running cluster stops at once, and the next one begins.'}
+      Nobody has to join again."
+    />
   </p>
 
   <fieldset class="stack tight">
@@ -67,18 +71,20 @@
               checked={!without.includes(member.id)}
               onchange={() => toggle(member.id)}
             />
-            <span>{member.name}{member.mine ? ' (you)' : ''}</span>
+            <span><Text value="{member.name}{member.mine ? ' (you)' : ''}" /></span>
             <span class="soft small">
-              {member.bot || (voting(member.id) ? 'has a seat' : 'newcomer')}
+              <Text value={member.bot || (voting(member.id) ? 'has a seat' : 'newcomer')} />
             </span>
           </label>
         </li>
       {/each}
     </ul>
     <p class="number small" role="status">
-      {chosen.length < votersMin
-        ? `Choose at least ${votersMin} seats for ${title}.`
-        : `${count(chosen.length, 'seat')}.`}
+      <Text
+        value={chosen.length < votersMin
+          ? `Choose at least ${votersMin} seats for ${title}.`
+          : `${count(chosen.length, 'seat')}.`}
+      />
     </p>
   </fieldset>
 
@@ -96,9 +102,12 @@
           onchange={() => (plan.state = 'carried')}
         />
         <span>
-          Carried over: {next.instances
-            ? 'all keys and values wait for a later epoch that uses them'
-            : 'the new cluster begins with every key and value'}
+          <Text
+            value="Carried over:
+            {next.instances
+              ? 'all keys and values wait for a later epoch that uses them'
+              : 'the new cluster begins with every key and value'}"
+          />
         </span>
       </label>
       <label class="row loose">
@@ -114,8 +123,11 @@
 
   {#if stuck && plan.state === 'carried'}
     <p class="force stuck">
-      Only {header.alive} of {header.voters} are heard and {header.quorum} are needed, so the running
-      cluster cannot commit its end now. The next epoch will wait until it can, unless it starts empty.
+      <Text
+        value="Only {header.alive} of {header.voters} are heard and {header.quorum} are needed, so
+        the running cluster cannot commit its end now. The next epoch will wait until it can,
+        unless it starts empty."
+      />
     </p>
   {/if}
   <button
@@ -124,7 +136,7 @@
     disabled={chosen.length < votersMin}
     onclick={() => onPlan({ ...plan, seats: seatOrder(plan.protocol, chosen, bots) })}
   >
-    Start epoch {header.epoch + 1}
+    <Text value="Start epoch {header.epoch + 1}" />
   </button>
 </Sheet>
 

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { ProtocolName } from '#protocols/registry.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import { bugChoices, type BugChoice } from '#ui/cluster/lies/lab.ts';
 
   /** Makes an epoch a lab: all its replicas make one classic mistake. The list of mistakes is loaded on request. */
@@ -34,7 +35,7 @@
   <legend>Lab</legend>
   {#if choices === null}
     <button type="button" onclick={open}>Plant a bug in every replica…</button>
-    {#if problem}<p class="small" role="status">{problem}</p>{/if}
+    {#if problem}<p class="small" role="status"><Text value={problem} /></p>{/if}
   {:else}
     <label class="small" for="{id}-bug">The mistake that every replica makes</label>
     <select
@@ -44,14 +45,17 @@
     >
       <option value="">None: honest replicas</option>
       {#each choices as { name, title } (name)}
-        <option value={name}>{title}</option>
+        {#key title}<option value={name}>{title}</option>{/key}
       {/each}
     </select>
     <p class="small soft" role="status">
       {#if bug}
-        Breaks {bug.breaks}. Seen in: {bug.seenIn}. Everybody sees that this room is a lab.
+        <Text
+          value="Breaks {bug.breaks}. Seen in: {bug.seenIn}. Everybody sees that this room is a
+          lab."
+        />
       {:else}
-        No bug is planted.
+        <Text value="No bug is planted." />
       {/if}
     </p>
   {/if}

@@ -7,6 +7,7 @@
   import type { RoomProtocolName } from '#protocols/registry.ts';
   import { screenOf } from '#ui/cluster/protocols/registry.ts';
   import RadioCards from '#ui/base/kit/RadioCards.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** Chooses the pace of a cluster. Each choice says what it is good for. */
   interface Props {
@@ -49,6 +50,8 @@
   {fixed}
 >
   {#snippet detail()}
-    <span class="soft number">{screenOf(protocol).terms.pace(timingOf(chosen))}</span>
+    <span class="soft number">
+      <Text value={screenOf(protocol).terms.pace(timingOf(chosen))} />
+    </span>
   {/snippet}
 </RadioCards>

@@ -7,6 +7,7 @@
   import SizeFigures from './SizeFigures.svelte';
   import SwitchPicker from './SwitchPicker.svelte';
   import { shortList } from '#ui/base/kit/words/names.ts';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** Chooses the protocol, and its form and options behind one line. Shows how many faults these seats tolerate. */
   interface Props {
@@ -43,7 +44,7 @@
 <fieldset class="cards">
   <legend>Protocol</legend>
   {#if !fixed}<FamilyChoice {families} chosen={forms[0].name} {onChoose} />{/if}
-  <p class="small"><strong>{title}:</strong> {promise}</p>
+  <p class="small"><strong><Text value="{title}:" /></strong> <Text value={promise} /></p>
   {#if isDealt}
     <p class="small soft">
       The tab that starts the epoch deals the keys, encrypted to each seat, and forgets them. If it

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { SizeView } from '#protocols/shared/contract/terms.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** How many faults a cluster of this size tolerates, in numbers and in words. */
   interface Props {
@@ -14,7 +15,7 @@
     {#each size.figures as { symbol, value, meaning } (symbol)}
       <div>
         <dt class="small soft"><Explained text={symbol} /></dt>
-        <dd><b>{value}</b> <span class="soft">{meaning}</span></dd>
+        <dd><b><Text {value} /></b> <span class="soft"><Text value={meaning} /></span></dd>
       </div>
     {/each}
   </dl>

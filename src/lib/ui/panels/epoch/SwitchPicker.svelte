@@ -1,5 +1,6 @@
 <script lang="ts">
   import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** The optional features of a protocol. Each says what it gives and what it costs. */
   interface Props {
@@ -37,10 +38,10 @@
             onchange={({ currentTarget }) => turn(name, currentTarget)}
           />{/if}
         <span>
-          <strong>{title}.</strong>
-          {gives}
+          <strong><Text value="{title}." /></strong>
+          <Text value={gives} />
           <span class="soft">
-            {costs}{!fixed && excludes.length > 0 ? ` ${notWith(excludes)}` : ''}
+            <Text value="{costs}{!fixed && excludes.length > 0 ? ` ${notWith(excludes)}` : ''}" />
           </span>
         </span>
       </label>

@@ -9,6 +9,7 @@
   import EpochSheet from '#ui/panels/epoch/EpochSheet.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Menu from '#ui/base/kit/Menu.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import Partition from '#ui/panels/controls/Partition.svelte';
   import SeatGifts from '#ui/panels/bots/SeatGifts.svelte';
   import FreezeButton from './FreezeButton.svelte';
@@ -42,7 +43,7 @@
       onclick={() => (isByHand ? actions.freeze(true) : actions.playByHand())}
     >
       <Icon name={isByHand ? 'snow' : 'groups'} />
-      {isByHand ? 'Take time back' : 'Hand time to the people'}
+      <Text value={isByHand ? 'Take time back' : 'Hand time to the people'} />
     </button>
   {/if}
   {@render children?.()}
@@ -54,7 +55,7 @@
     <Icon name="heal" />Heal all links, clocks and disks
   </button>
   <button type="button" onclick={() => actions.allowLies(!header.lies)}>
-    <Icon name="mask" />{header.lies ? 'Forbid lies' : 'Allow lies'}
+    <Icon name="mask" /><Text value={header.lies ? 'Forbid lies' : 'Allow lies'} />
   </button>
   <button
     type="button"
@@ -63,7 +64,7 @@
       : 'Each replica is recorded from its next start'}
     onclick={() => actions.record(!header.recorded)}
   >
-    <Icon name="record" />{header.recorded ? 'Stop recording' : 'Record again'}
+    <Icon name="record" /><Text value={header.recorded ? 'Stop recording' : 'Record again'} />
   </button>
   {#if !header.group}<div class="hall"><HallSwitch {hall} onSet={actions.setHall} /></div>{/if}
 </Menu>

@@ -1,5 +1,6 @@
 <script lang="ts">
   import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** Stops every clock of the room, and lets them run again. */
   interface Props {
@@ -17,7 +18,7 @@
   title="A freeze stops every clock at once, so that you can explain what is on the screen (f)"
   onclick={() => onFreeze(!isFrozen)}
 >
-  <Icon name={isFrozen ? 'play' : 'snow'} />{isFrozen ? 'Unfreeze' : 'Freeze'}
+  <Icon name={isFrozen ? 'play' : 'snow'} /><Text value={isFrozen ? 'Unfreeze' : 'Freeze'} />
 </button>
 
 <style>

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import type { HallStatus } from '#ui/cluster/status/hall.ts';
 
   /** Opens and closes the hall, and says what that does. */
@@ -22,8 +23,10 @@
     <strong>Open a hall for hundreds</strong>
   </label>
   <p {id} class="small soft">
-    {hall.fixedBecause ??
-      'People without a seat vote, watch and raise a hand, and need no links to the others. The hall opens by itself when the room is full.'}
+    <Text
+      value={hall.fixedBecause ??
+        'People without a seat vote, watch and raise a hand, and need no links to the others. The hall opens by itself when the room is full.'}
+    />
   </p>
 </div>
 

@@ -3,6 +3,7 @@
 </script>
 
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
 
   /** On a phone: chooses the panel below the ring. */
@@ -34,7 +35,7 @@
       aria-current={tab.id === chosen ? 'true' : undefined}
       onclick={() => onChoose(tab.id)}
     >
-      {tab.label}
+      <Text value={tab.label} />
     </button>
   {/each}
 </nav>

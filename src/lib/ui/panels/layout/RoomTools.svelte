@@ -12,6 +12,7 @@
   import ThemeToggle from '#ui/base/kit/ThemeToggle.svelte';
   import { isEmbedded } from '#ui/base/share/context.ts';
   import OpenInSynod from '#ui/base/share/OpenInSynod.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** The tools at the end of the bar, each with its word. A bar that is not wide keeps most of them in a menu. */
   interface Props {
@@ -54,7 +55,7 @@
       aria-keyshortcuts={key}
       onclick={() => onSheet(kind)}
     >
-      <Icon name={icon} />{word}
+      <Icon name={icon} /><Text value={word} />
     </button>
   {/each}
   <ThemeToggle isTool />

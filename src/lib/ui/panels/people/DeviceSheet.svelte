@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { PairingView } from '#ui/cluster/status/facilitation.ts';
   import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** On a device that has sent the founder's code: the number to compare, or why there is none. */
   interface Props {
@@ -25,9 +26,9 @@
   <Sheet title="Second device" {onClose}>
     <div class="stack loose" role="status">
       {#if pairing.step === 'comparing'}<p class="large mono" data-device-number>
-          {pairing.number}
+          <Text value={pairing.number} />
         </p>{/if}
-      <p>{sentence}</p>
+      <p><Text value={sentence} /></p>
     </div>
   </Sheet>
 {/if}

@@ -4,6 +4,7 @@
   import type { Orders } from '#ui/panels/facilitator/orders.ts';
   import { count } from '#ui/base/kit/words/amounts.ts';
   import Choice from '#ui/base/kit/Choice.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { covered } from './people.ts';
   import WaitingGuests from './WaitingGuests.svelte';
 
@@ -58,7 +59,7 @@
     {chosen}
     onChoose={(index) => actions.setEntry(entries[index]?.entry ?? door.entry)}
   />
-  <p class="small soft">{entries[chosen]?.why}</p>
+  <p class="small soft"><Text value={entries[chosen]?.why} /></p>
   {#if door.isRemovedFull}
     <p class="small" role="status">
       The list of removed people is full, so the room forgets the earliest. They can come back while
@@ -72,7 +73,7 @@
 
   {#if door.unlinked.length > 0}
     <button class="danger" type="button" onclick={() => actions.removeAll(door.unlinked)}>
-      Remove {count(door.unlinked.length, 'guest')} without a link
+      <Text value="Remove {count(door.unlinked.length, 'guest')} without a link" />
     </button>
   {/if}
   {#if guests.length > 1}
@@ -88,13 +89,13 @@
         {/each}
       </select>
       <button class="danger" disabled={later.length === 0}>
-        Remove{later.length > 0 ? ` ${later.length}` : ''}
+        <Text value="Remove{later.length > 0 ? ` ${later.length}` : ''}" />
       </button>
     </form>
   {/if}
   {#if door.lastRemoved.length > 0}
     <p class="with-button" role="status">
-      <span>You removed {count(door.lastRemoved.length, 'guest')}.</span>
+      <span><Text value="You removed {count(door.lastRemoved.length, 'guest')}." /></span>
       <button type="button" onclick={() => actions.admit(door.lastRemoved)}>Undo</button>
     </p>
   {:else if door.entry === 'open' && (later.length > 0 || door.unlinked.length > 0)}

@@ -2,6 +2,7 @@
   import type { MemberId } from '#protocols/shared/contract/ids.ts';
   import type { Orders } from '#ui/panels/facilitator/orders.ts';
   import ConfirmButton from '#ui/base/kit/ConfirmButton.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import SecondDevice from './SecondDevice.svelte';
   import type { PeopleSheetView } from './people.ts';
 
@@ -24,17 +25,23 @@
 <section class="stack" aria-labelledby={id}>
   <h3 {id}>Facilitators</h3>
   <p class="small soft">
-    A deputy has all controls, but cannot remove a facilitator or make deputies.
-    {#if isFounder}If all facilitators are gone, nobody gets the room.{/if}
+    <Text
+      value="A deputy has all controls, but cannot remove a facilitator or make deputies.
+      {isFounder ? 'If all facilitators are gone, nobody gets the room.' : ''}"
+    />
   </p>
   <ul>
     {#each facilitators as one (one.id)}
       {@const name = one.mine ? one.name : shown(one.name)}
       <li class="listed">
         <span>
-          <bdi>{name}</bdi>
+          <bdi><Text value={name} /></bdi>
           <span class="small soft">
-            {[one.mine && 'you', one.role, !one.isHere && 'absent'].filter(Boolean).join(', ')}
+            <Text
+              value={[one.mine && 'you', one.role, !one.isHere && 'absent']
+                .filter(Boolean)
+                .join(', ')}
+            />
           </span>
         </span>
         {#if isFounder && !one.mine}

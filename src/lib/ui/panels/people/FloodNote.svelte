@@ -1,6 +1,7 @@
 <script lang="ts">
   import { type FloodView, covered } from './people.ts';
   import { shortList } from '#ui/base/kit/words/names.ts';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** Says that a member has sent too much, and who says so. */
   interface Props {
@@ -14,12 +15,12 @@
 
 <p class="small tone-fail">
   {#if flood.isMuted}
-    Sent too much. Your tab does not listen to this person for a while.
+    <Text value="Sent too much. Your tab does not listen to this person for a while." />
   {:else if flood.isSeenHere}
-    Sent too much to your tab a few minutes ago.
+    <Text value="Sent too much to your tab a few minutes ago." />
   {:else}
-    Sent too much, {reporters.length === 1 ? 'says' : 'say'}
-    <bdi>{shortList(reporters)}</bdi>. Your tab did not see it.
+    <Text value="Sent too much, {reporters.length === 1 ? 'says' : 'say'}" />
+    <bdi><Text value={shortList(reporters)} /></bdi><Text value=". Your tab did not see it." />
   {/if}
 </p>
 

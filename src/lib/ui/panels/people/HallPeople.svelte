@@ -2,6 +2,7 @@
   import type { MemberId } from '#protocols/shared/contract/ids.ts';
   import type { Orders } from '#ui/panels/facilitator/orders.ts';
   import { count } from '#ui/base/kit/words/amounts.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import type { GuestView, HallStatus } from '#ui/cluster/status/hall.ts';
   import { asPerson, foundIn } from './people.ts';
   import PersonRow from './PersonRow.svelte';
@@ -42,19 +43,24 @@
 <section class="stack" aria-labelledby="people-hall">
   <h3 id="people-hall">
     In the hall
-    <span class="soft number">{hall.count} here, {count(hall.hands.length, 'hand')} raised</span>
+    <span class="soft number">
+      <Text value="{hall.count} here, {count(hall.hands.length, 'hand')} raised" />
+    </span>
   </h3>
   {#if hall.isInLesson}
     <p class="small soft">Each lesson gives out the seats. Raised hands count there.</p>
   {:else if maySeat && served.length > 0}
     <button class="primary" type="button" disabled={isSeating} onclick={() => seat(served)}>
-      {served.length === 1
-        ? 'Give a seat to the raised hand'
-        : `Give seats to the first ${served.length} raised hands`}
+      <Text
+        value={served.length === 1
+          ? 'Give a seat to the raised hand'
+          : `Give seats to the first ${served.length} raised hands`}
+      />
     </button>
   {/if}
   <p class="small" class:tone-fail={!isSeating} role="status">
-    {isSeating ? 'Their devices connect to the others…' : problem}
+    {#if isSeating}<Text value="Their devices connect to the others…" />
+    {:else if problem}<Text value={problem} />{/if}
   </p>
   <input
     type="search"
@@ -76,7 +82,9 @@
     {/each}
   </ul>
   {#if found.length > shownMax}
-    <p class="small soft">And {found.length - shownMax} more. Find them by name.</p>
+    <p class="small soft">
+      <Text value="And {found.length - shownMax} more. Find them by name." />
+    </p>
   {:else if found.length === 0 && sought !== ''}
     <p class="small soft">Nobody in the hall has such a name.</p>
   {/if}

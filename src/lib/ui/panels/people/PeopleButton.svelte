@@ -1,6 +1,7 @@
 <script lang="ts">
   import { count } from '#ui/base/kit/words/amounts.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { getPeopleOpener } from './context.ts';
 
   /** Opens the sheet *People*. Only facilitators see it. */
@@ -33,11 +34,11 @@
     title="Rename, remove, hide a value, blank the wall (p)"
     onclick={people.open}
   >
-    <Icon name="groups" />People
+    <Icon name="groups" /><Text value="People" />
     {#if people.flooding > 0}
       <b class="count flood">!</b>
     {:else if people.waiting + people.hands > 0}
-      <b class="count number">{people.waiting + people.hands}</b>
+      <b class="count number"><Text value={people.waiting + people.hands} /></b>
     {/if}
   </button>
 {/if}

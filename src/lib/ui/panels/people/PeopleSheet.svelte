@@ -4,6 +4,7 @@
   import Facilitators from './Facilitators.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { covered, type PeopleSheetView, type PersonView } from './people.ts';
   import DoorControls from './DoorControls.svelte';
   import HallPeople from './HallPeople.svelte';
@@ -61,10 +62,10 @@
 <Sheet title="People" {onClose} wide>
   <div class="all">
     <button class:primary={isBlank} type="button" onclick={() => actions.blankWall(!isBlank)}>
-      <Icon name="screen" />{isBlank ? 'Show the wall' : 'Blank the wall'}
+      <Icon name="screen" /><Text value={isBlank ? 'Show the wall' : 'Blank the wall'} />
     </button>
     <button class:primary={isDrawn} type="button" onclick={() => actions.drawNames(!isDrawn)}>
-      <Icon name="epoch" />{isDrawn ? 'Show typed names' : 'Draw all names'}
+      <Icon name="epoch" /><Text value={isDrawn ? 'Show typed names' : 'Draw all names'} />
     </button>
     {#if isOnWall}
       <label class="checkable">
@@ -78,8 +79,8 @@
   <div class="columns">
     <section class="stack" aria-labelledby="people-everybody">
       <h3 id="people-everybody">
-        {hasHall ? 'Outside the hall' : 'Everybody'}
-        <span class="soft number">{counts.join(', ')}</span>
+        <Text value={hasHall ? 'Outside the hall' : 'Everybody'} />
+        <span class="soft number"><Text value={counts.join(', ')} /></span>
       </h3>
       <p class="small soft">Removal hides the name and all they wrote.</p>
       <ul>
@@ -87,7 +88,7 @@
           <PersonRow {person} move={moveOf(person)} {actions} isCovered={isCovered && !isDrawn} />
         {/each}
       </ul>
-      {#if problem}<p class="small tone-fail" role="alert">{problem}</p>{/if}
+      {#if problem}<p class="small tone-fail" role="alert"><Text value={problem} /></p>{/if}
       <button
         type="button"
         disabled={view.bots.fullBecause !== null}

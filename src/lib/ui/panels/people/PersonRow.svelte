@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import type { Orders } from '#ui/panels/facilitator/orders.ts';
   import { type PersonView, covered } from './people.ts';
   import FloodNote from './FloodNote.svelte';
@@ -55,7 +56,7 @@
 <li class="listed" class:soft={standing !== 'here'}>
   <div>
     <bdi translate="no">{name}</bdi>
-    <span class="small soft">{tags.join(', ')}</span>
+    <span class="small soft"><Text value={tags.join(', ')} /></span>
   </div>
   {#if isRemoved}
     <button
@@ -70,7 +71,7 @@
       <span class="buttons">
         {#if move}
           <button type="button" aria-label="{move.label}: {name}" onclick={move.press}>
-            {move.label}
+            <Text value={move.label} />
           </button>
         {/if}
         <button type="button" aria-label="Rename {name}" onclick={draw}>Rename</button>
@@ -99,7 +100,7 @@
         <button class="quiet" type="button" title="Gives the old name back" onclick={undo}>
           Undo
         </button>
-        {#if problem}<p class="small tone-fail" role="alert">{problem}</p>{/if}
+        {#if problem}<p class="small tone-fail" role="alert"><Text value={problem} /></p>{/if}
       </form>
     {/if}
   {/if}

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import type { Orders } from '#ui/panels/facilitator/orders.ts';
   import type { ReturnerView } from '#ui/panels/facilitator/moderating.ts';
 
@@ -21,11 +22,13 @@
         <div>
           <bdi translate="no">{shown(name)}</bdi>
           <span class="small soft">
-            {isStillHere ? 'The first device is still here.' : 'The first device is gone.'}
+            <Text
+              value={isStillHere ? 'The first device is still here.' : 'The first device is gone.'}
+            />
           </span>
         </div>
         <button type="button" onclick={() => actions.passOn(was, id)}>
-          Give name and score of <bdi translate="no">{shown(nameBefore)}</bdi>
+          <Text value="Give name and score of" /> <bdi translate="no">{shown(nameBefore)}</bdi>
         </button>
       </li>
     {/each}

@@ -5,6 +5,7 @@
   import { deviceUrl } from '#ui/base/addresses/addresses.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Qr from '#ui/base/kit/Qr.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** The founder's side of adding a second device: a code on request, then a number to compare. */
   interface Props {
@@ -35,7 +36,10 @@
       <Qr text={deviceUrl(inviteUrl, pairing.code)} label="QR code for your second device" />
     </div>
     <p class="small">
-      Or join the room there, and type this code under “{isRunning ? 'Facilitators' : 'More'}”:
+      <Text
+        value="Or join the room there, and type this code under
+        “{isRunning ? 'Facilitators' : 'More'}”:"
+      />
     </p>
     <p class="large mono" data-device-code translate="no">{pairing.code}</p>
     <p class="small soft">
@@ -46,10 +50,10 @@
 {:else if pairing.step === 'confirming'}
   <div class="step stack" role="group" aria-label="Second device" tabindex="-1" {@attach reached}>
     <p role="status">
-      <bdi>{shown(pairing.name)}</bdi> has used the code. Does <strong>your own</strong> device show this
-      number?
+      <bdi><Text value={shown(pairing.name)} /></bdi> has used the code. Does
+      <strong>your own</strong> device show this number?
     </p>
-    <p class="large mono" data-device-number>{pairing.number}</p>
+    <p class="large mono" data-device-number><Text value={pairing.number} /></p>
     <div class="answers">
       <button type="button" onclick={actions.endPairing}>No</button>
       <button class="primary" type="button" onclick={actions.confirmPairing}>Yes, the same</button>

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import type { WaitingGuest } from './door.ts';
   import type { Orders } from '#ui/panels/facilitator/orders.ts';
   import { covered } from './people.ts';
@@ -22,10 +23,10 @@
 </script>
 
 <div class="row spread">
-  <h4>{guests.length} waiting</h4>
+  <h4><Text value="{guests.length} waiting" /></h4>
   {#if found.length > 1}
     <button class="compact" type="button" onclick={() => actions.admit(found.map(({ id }) => id))}>
-      Let all {found.length} in
+      <Text value="Let all {found.length} in" />
     </button>
   {/if}
 </div>
@@ -42,9 +43,9 @@
     {@const name = isCovered ? covered(guest.name) : guest.name}
     <li class="listed">
       <div>
-        <bdi>{name}</bdi>
+        <bdi><Text value={name} /></bdi>
         <span class="small soft">
-          number {guest.number}{guest.wiped ? ', says its disk was wiped' : ''}
+          <Text value="number {guest.number}{guest.wiped ? ', says its disk was wiped' : ''}" />
         </span>
       </div>
       <button type="button" aria-label="Refuse {name}" onclick={() => actions.remove(guest.id)}>
@@ -61,7 +62,9 @@
     </li>
   {/each}
 </ul>
-{#if found.length > shownMax}<p class="small soft">And {found.length - shownMax} more.</p>{/if}
+{#if found.length > shownMax}<p class="small soft">
+    <Text value="And {found.length - shownMax} more." />
+  </p>{/if}
 
 <style>
   h4 {

@@ -4,6 +4,7 @@
   import { hiddenText } from '#ui/cluster/model/foreign/filter.ts';
   import { getShown } from '#ui/cluster/model/foreign/context.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { covered } from './people.ts';
 
   /** The latest keys and values with their writers. The list stands still, so that no row moves under a finger. */
@@ -44,9 +45,9 @@
             class="mono"
             class:soft={text === hiddenText}
           >
-            {label}
+            <Text value={label} />
           </bdi>
-          <span class="small soft">{kinds[kind]} {isCovered ? '' : by}</span>
+          <span class="small soft"><Text value="{kinds[kind]} {isCovered ? '' : by}" /></span>
         </div>
         {#if isHidden || text !== hiddenText}
           <button
@@ -54,7 +55,7 @@
             aria-label={isHidden ? `Show the ${kinds[kind]} again` : `Hide ${label}`}
             onclick={() => actions.hide(fingerprints, !isHidden)}
           >
-            {isHidden ? 'Show' : 'Hide'}
+            <Text value={isHidden ? 'Show' : 'Hide'} />
           </button>
         {/if}
       </li>
@@ -69,7 +70,7 @@
       aria-expanded={isLong}
       onclick={() => (isLong = !isLong)}
     >
-      {isLong ? 'List only the latest' : `List all ${written.length}`}
+      <Text value={isLong ? 'List only the latest' : `List all ${written.length}`} />
     </button>
   {/if}
 </section>

@@ -4,6 +4,7 @@
   import type { World } from './world.svelte.ts';
   import Choice from '#ui/base/kit/Choice.svelte';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** Above the stage: the stops of a scenario, what there is to see, and what the checkers found. */
   const { world, onWhy }: { world: World; onWhy: () => void } = $props();
@@ -58,7 +59,7 @@
       {#if task?.isDone}
         {@const { number, since } = task}
         <p class="small row wrap spread">
-          <strong>Task {number} of {(scenario.tasks?.length ?? 1) - 1}</strong>
+          <strong><Text value="Task {number} of {(scenario.tasks?.length ?? 1) - 1}" /></strong>
           <button type="button" disabled={frame.at <= since} onclick={() => lookBack.show(since)}>
             Begin this task again
           </button>
@@ -74,14 +75,16 @@
       {/if}
     </div>
   {/if}
-  {#if world.problem !== ''}<p class="tone-unknown" role="alert">{world.problem}</p>{/if}
+  {#if world.problem !== ''}<p class="tone-unknown" role="alert">
+      <Text value={world.problem} />
+    </p>{/if}
   <p class:tall={version.stops.length > 0 || world.isByHand} role="status">
-    {#if stop || task}<Explained text={(stop ?? task)?.text ?? ''} />{:else}{cause}
+    {#if stop || task}<Explained text={(stop ?? task)?.text ?? ''} />{:else}<Text value={cause} />
       <span class="soft"><Explained text={hint} /></span>{/if}
   </p>
   {#if violation}
     <div class="violation row wrap spread" role="alert">
-      <p><strong>A checker found a violation:</strong> {violation.text}</p>
+      <p><strong>A checker found a violation:</strong> <Text value={violation.text} /></p>
       <button class="small" type="button" onclick={onWhy}>What decided it?</button>
     </div>
   {/if}

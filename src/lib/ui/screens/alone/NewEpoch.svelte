@@ -2,6 +2,7 @@
   import { untrack } from 'svelte';
   import { votersMinOf } from '#protocols/shared/contract/switches.ts';
   import { families, protocolNamed, type ProtocolName } from '#protocols/registry.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import { alone, aloneNames, withWriter } from './scenarios.ts';
   import type { World } from './world.svelte.ts';
   import RulesPicker, { type Rules } from '#ui/panels/epoch/RulesPicker.svelte';
@@ -29,16 +30,20 @@
 </script>
 
 <label>
-  Replicas: {nodes}
+  <Text value="Replicas: {nodes}" />
   <input type="range" min={votersMin} max={aloneNames.length} bind:value={wanted} />
 </label>
 <RulesPicker bind:rules {families} seats={nodes} />
 {#if store}<div class="cards">
     <label>
       <input type="checkbox" bind:checked={isCarried} />
-      {next.instances
-        ? `Keep the keys and values that ${store.holder} holds for a later epoch`
-        : `Write the keys and values that ${store.holder} holds into the new cluster`}
+      <Text
+        value={next.instances
+          ? `Keep the keys and values that ${store.holder} holds for a later epoch`
+          : `Write the keys and values that ${store.holder} holds into the new cluster`}
+      />
     </label>
   </div>{/if}
-<button class="primary" type="button" onclick={start}>Start epoch {world.epochs.length + 1}</button>
+<button class="primary" type="button" onclick={start}>
+  <Text value="Start epoch {world.epochs.length + 1}" />
+</button>

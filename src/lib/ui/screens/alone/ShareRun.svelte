@@ -3,6 +3,7 @@
   import Choice from '#ui/base/kit/Choice.svelte';
   import { download } from '#ui/base/kit/download.ts';
   import ShareFields from '#ui/base/share/ShareFields.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { frameDigest } from './frame.ts';
   import type { World } from './world.svelte.ts';
 
@@ -42,8 +43,10 @@
   <p>This run is too long for a link. You can save it as a script.</p>
 {/if}
 <p class="small">
-  The state at event {world.event} has the digest
-  <code translate="no">{frameDigest(world.frame)}</code>. It is the same in every browser.
+  <Text value="The state at event {world.event} has the digest" />
+  <code translate="no">{frameDigest(world.frame)}</code><Text
+    value=". It is the same in every browser."
+  />
 </p>
 <button type="button" onclick={save}>Save as a script</button>
 <p class="small soft">

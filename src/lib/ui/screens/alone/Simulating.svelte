@@ -1,5 +1,6 @@
 <script lang="ts">
   import { budgets } from '#runtime/budget/limits.ts';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** A full page while a run is simulated. If the run is long, it asks whether to go on. */
   interface Props {
@@ -14,13 +15,15 @@
 </script>
 
 <main>
-  <h1>{onGoOn ? 'This run is very long' : 'Opening the run'}</h1>
+  <h1><Text value={onGoOn ? 'This run is very long' : 'Opening the run'} /></h1>
   <p class="number" role="status">
     {#if onGoOn}
-      It probably needs more than {budgets.simulation.pageMs / 1_000} seconds to simulate. So far, {percent}
-      % is done.
+      <Text
+        value="It probably needs more than {budgets.simulation.pageMs / 1_000} seconds to simulate.
+        So far, {percent} % is done."
+      />
     {:else}
-      Simulating: {percent} %
+      <Text value="Simulating: {percent} %" />
     {/if}
   </p>
   <progress value={share} aria-label="Simulating"></progress>

@@ -4,6 +4,7 @@
   import Icon from '#ui/base/kit/Icon.svelte';
   import RoomTools from '#ui/panels/layout/RoomTools.svelte';
   import { isEmbedded } from '#ui/base/share/context.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import type { WorldSheet } from './WorldSheets.svelte';
 
   /** The bar at the top: what runs, what is simulated, and how it is shown. */
@@ -23,11 +24,12 @@
 
 <header class="toolbar">
   <div class="what">
-    <h1>{world.scenario.title}</h1>
+    <h1><Text value={world.scenario.title} /></h1>
     <p class="small soft">
-      Real protocol code. Simulated: clocks, network{protocol.signed
-        ? ', disks and keys'
-        : ' and disks'}.
+      <Text
+        value="Real protocol code. Simulated: clocks,
+        network{protocol.signed ? ', disks and keys' : ' and disks'}."
+      />
     </p>
   </div>
   <RoomTools {onSheet} onLeave={onClose} without="vitals">

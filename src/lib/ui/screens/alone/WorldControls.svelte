@@ -9,6 +9,7 @@
   import Choice from '#ui/base/kit/Choice.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Panel from '#ui/base/kit/Panel.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import Controls from '#ui/panels/controls/Controls.svelte';
   import Partition from '#ui/panels/controls/Partition.svelte';
   import Branches from './branches/Branches.svelte';
@@ -76,10 +77,12 @@
           </p>
         {/if}
         {#if bug}<p class="small">
-            Changed in all replicas: {variantNamed(world.timeline.harness, bug)?.title}
+            <Text
+              value="Changed in all replicas: {variantNamed(world.timeline.harness, bug)?.title}"
+            />
           </p>{/if}
         {#each protocol.switches.filter( ({ name }) => switches.includes(name) ) as { title, gives } (title)}
-          <p class="small">{title} is on. {gives}</p>
+          <p class="small"><Text value="{title} is on. {gives}" /></p>
         {/each}
         <Partition
           seats={world.picture.seats}

@@ -3,6 +3,7 @@
   import { machinesOf } from './picture.ts';
   import type { World } from './world.svelte.ts';
   import { keyAction } from '#ui/base/kit/keys.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import { setPeople } from '#ui/cluster/model/people-context.ts';
   import { setRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import HealedNote from '#ui/cluster/measure/HealedNote.svelte';
@@ -59,9 +60,13 @@
   {/snippet}
   <TimeFrame header={null}>
     {#snippet status()}
-      <strong>Event {world.event}</strong>
+      <strong><Text value="Event {world.event}" /></strong>
       <span class="soft">
-        {world.frame.isFrozen ? 'by hand' : `at ${(world.lookBack.position / 1_000).toFixed(3)} s`}
+        <Text
+          value={world.frame.isFrozen
+            ? 'by hand'
+            : `at ${(world.lookBack.position / 1_000).toFixed(3)} s`}
+        />
       </span>
     {/snippet}
     <Captions {world} onWhy={() => onSheet('decided')} />

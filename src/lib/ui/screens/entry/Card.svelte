@@ -2,6 +2,7 @@
   import type { Snippet } from 'svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
   import type { IconName } from '#ui/base/kit/icons.ts';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** One thing that a visitor can do: a heading, some sentences, and the form or button for it. */
   interface Props {
@@ -16,8 +17,8 @@
 </script>
 
 <section class="surface" {id}>
-  <h2 class="row"><Icon name={icon} />{title}</h2>
-  {#if text}<p class="soft">{text}</p>{/if}
+  <h2 class="row"><Icon name={icon} /><Text value={title} /></h2>
+  {#if text}<p class="soft"><Text value={text} /></p>{/if}
   {@render children()}
 </section>
 

@@ -1,5 +1,6 @@
 <script lang="ts">
   import Page from '#ui/base/site/Page.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import NameForm from './NameForm.svelte';
 
   /** All that a guest needs to enter a room. It stays above the keyboard of a phone. */
@@ -15,9 +16,9 @@
 <Page title="Join {room}" section="rooms">
   {#snippet heading()}
     <div class="stack loose">
-      <h1>{room}</h1>
+      <h1><Text value={room} /></h1>
       <NameForm id="guest" button={busy ? 'Joining…' : 'Join'} {busy} autofocus onName={onJoin} />
-      {#if problem !== ''}<p class="tone-fail" role="alert">{problem}</p>{/if}
+      {#if problem !== ''}<p class="tone-fail" role="alert"><Text value={problem} /></p>{/if}
     </div>
   {/snippet}
 </Page>

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import type { Meeting } from './actions.ts';
 
   /** Chooses how the tabs of a room find each other. */
@@ -16,20 +17,22 @@
       </label>
       <label class="checkable">
         <input type="radio" name="rendezvous" checked={place !== null} onchange={actions.byPeers} />
-        Through a PeerServer instead
+        <Text value="Through a PeerServer instead" />
       </label>
     </fieldset>
   {:else}
     <p class="words soft">
-      No Synod server answers here: this page comes from an ordinary web host. That is enough,
-      because the tabs of a room find each other through a PeerServer instead.
+      <Text
+        value="No Synod server answers here: this page comes from an ordinary web host. That is
+        enough, because the tabs of a room find each other through a PeerServer instead."
+      />
     </p>
   {/if}
 
   {#if place}
     <div class="fields">
       <div>
-        <label for="peer-server">PeerServer</label>
+        <label for="peer-server"><Text value="PeerServer" /></label>
         <input
           id="peer-server"
           value={place.server}
@@ -43,7 +46,7 @@
         />
       </div>
       <div>
-        <label for="ice">STUN or TURN servers</label>
+        <label for="ice"><Text value="STUN or TURN servers" /></label>
         <input
           id="ice"
           value={place.ice}

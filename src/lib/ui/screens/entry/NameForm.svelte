@@ -1,5 +1,6 @@
 <script lang="ts">
   import { nameRule, parseName } from '#signaling/rules/names.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import { lastName } from './last-name.ts';
 
   /** The one form that asks for a person's name. */
@@ -39,7 +40,7 @@
     {autofocus}
     required
   />
-  <button class="primary" disabled={busy}>{button}</button>
+  <button class="primary" disabled={busy}><Text value={button} /></button>
 </form>
 
 <style>

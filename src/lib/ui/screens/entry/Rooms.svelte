@@ -5,6 +5,7 @@
   import type { SavedRoom } from '#ui/screens/saved-run/saved-room.ts';
   import Failed from '#ui/base/site/Failed.svelte';
   import Page from '#ui/base/site/Page.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import type { Meeting, RoomsActions } from './actions.ts';
   import Card from './Card.svelte';
   import CodeForm from './CodeForm.svelte';
@@ -54,7 +55,9 @@
   >
     <div class="stack">
       {#if problem !== ''}
-        <p class="problem row wash-fail" role="alert"><Icon name="warning" />{problem}</p>
+        <p class="problem row wash-fail" role="alert">
+          <Icon name="warning" /><Text value={problem} />
+        </p>
       {/if}
 
       <div class="across">
@@ -89,7 +92,7 @@
         <Card id="workshops" icon="book" title="Run a workshop">
           <ol class="stack soft">
             <li><a href="#/preflight">Check this device</a> in the network of the hall.</li>
-            <li>Start a room, and show its QR code on the projector.</li>
+            <li><Text value="Start a room, and show its QR code on the projector." /></li>
             <li>
               Press <strong>Lessons</strong> in the room. Choose a whole workshop,
               <a href="#/agendas">your own agenda</a>, or

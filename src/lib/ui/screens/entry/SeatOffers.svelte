@@ -1,6 +1,7 @@
 <script lang="ts">
   import { lastSeenWords } from '#ui/base/kit/words/amounts.ts';
   import type { SeatOfferView } from '#ui/base/kit/words/notices.ts';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** The seats that this browser keeps, and that no tab uses now. */
   interface Props {
@@ -18,11 +19,13 @@
       <p>
         <bdi translate="no">{name}</bdi>
         <span class="small soft">
-          Room <span class="mono" translate="no">{code}</span>, {lastSeenWords(lastSeen, openedAt)}
+          <Text value="Room" /> <span class="mono" translate="no">{code}</span><Text
+            value=", {lastSeenWords(lastSeen, openedAt)}"
+          />
         </span>
       </p>
       <button type="button" disabled={busy} onclick={() => onResume(id)}>
-        Come back<span class="unseen"> as {name}</span>
+        Come back<span class="unseen"> <Text value="as {name}" /></span>
       </button>
     </li>
   {/each}

@@ -1,6 +1,7 @@
 <script lang="ts">
   import Icon from '#ui/base/kit/Icon.svelte';
   import Page from '#ui/base/site/Page.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { tabNames, type TabName } from './three-tabs.ts';
 
   /** What each of the three tabs shows until their room is open. */
@@ -23,7 +24,7 @@
           <strong translate="no">{name}</strong>
           {#if present.includes(name)}
             <span class="row tight tone-ok">
-              <Icon name="check" size={16} />{name === own ? 'this tab' : 'open'}
+              <Icon name="check" size={16} /><Text value={name === own ? 'this tab' : 'open'} />
             </span>
           {:else}
             <span class="soft">not open yet</span>
@@ -32,10 +33,10 @@
       {/each}
     </ol>
     {#if problem !== ''}
-      <p class="tone-fail" role="alert">{problem}</p>
+      <p class="tone-fail" role="alert"><Text value={problem} /></p>
     {:else if next}
       <a class="button primary" href={addressOf(next)} target="_blank" rel="noopener">
-        <Icon name="open" />Open tab {tabNames.indexOf(next) + 1}
+        <Icon name="open" /><Text value="Open tab {tabNames.indexOf(next) + 1}" />
       </a>
       <p class="soft">
         Most browsers open only one tab for each press. The room starts when all three are open.

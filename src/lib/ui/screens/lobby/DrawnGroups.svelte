@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Drawn } from '#runtime/room/epoch/split.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** The result of one draw, before anybody moves. */
   interface Props {
@@ -13,11 +14,13 @@
   <ol>
     {#each groups as members, i (i)}
       <li>
-        <h3 class="small soft">Group {i + 1}</h3>
+        <h3 class="small soft"><Text value="Group {i + 1}" /></h3>
         <ul>
           {#each members as { id, name }, place (id)}
             <li class="member row tight">
-              {#if place === 0}<Icon name="crown" size={16} />{/if}<span>{name}</span>
+              {#if place === 0}<Icon name="crown" size={16} />{/if}<span>
+                <Text value={name} />
+              </span>
             </li>
           {/each}
         </ul>

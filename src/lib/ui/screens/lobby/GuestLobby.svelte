@@ -8,6 +8,7 @@
   import { protocolNamed } from '#protocols/registry.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import ThemeToggle from '#ui/base/kit/ThemeToggle.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import RoomNotes from '#ui/cluster/status/RoomNotes.svelte';
   import SignalingNote from '#ui/cluster/status/SignalingNote.svelte';
   import Invite from './Invite.svelte';
@@ -47,13 +48,17 @@
 
 <main>
   <header>
-    <p class="soft">{roomName(header.code, header.facilitatorName)}</p>
+    <p class="soft"><Text value={roomName(header.code, header.facilitatorName)} /></p>
     <button class="quiet" type="button" onclick={actions.leave}>Leave</button>
     <ThemeToggle />
   </header>
   <h1>
-    {name ? `${name}, your` : 'Your'} device will {isSeated ? 'be one of' : 'watch'}
-    <strong>{numbers[seated.length] ?? seated.length} computers that {task}</strong>.
+    <Text
+      value="{name ? `${name}, your` : 'Your'} device will {isSeated ? 'be one of' : 'watch'}"
+    />
+    <strong>
+      <Text value="{numbers[seated.length] ?? seated.length} computers that {task}" />
+    </strong>.
   </h1>
   {#if header.signaling.text !== ''}<SignalingNote signaling={header.signaling} />{/if}
   <RoomNotes {header} {actions} />
@@ -61,17 +66,21 @@
   <div class="waiting" role="status">
     <Icon name="clock" />
     <div>
-      <h2>{hereWords(members, hall)}</h2>
+      <h2><Text value={hereWords(members, hall)} /></h2>
       {#if header.facilitation.absences.length === 0}
-        <p>{header.facilitatorName || 'The facilitator'} starts when all are ready.</p>
+        <p>
+          <Text value="{header.facilitatorName || 'The facilitator'} starts when all are ready." />
+        </p>
       {/if}
-      {#if header.group}<p>{groupWords(header)}</p>{/if}
+      {#if header.group}<p><Text value={groupWords(header)} /></p>{/if}
     </div>
   </div>
   {@render files()}
   <p class="keep soft surface">
-    Keep this page open. A phone that sleeps is a computer that is missing.
-    {#if header.recorded}This room records all commands.{/if}
+    <Text
+      value="Keep this page open. A phone that sleeps is a computer that is missing.
+      {header.recorded ? 'This room records all commands.' : ''}"
+    />
   </p>
   <div class="folds stack">
     <Fold title="Connection" chosen={connection}>

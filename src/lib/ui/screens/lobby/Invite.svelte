@@ -4,6 +4,7 @@
   import CopyField from '#ui/base/kit/CopyField.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Qr from '#ui/base/kit/Qr.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** The room code and its QR code, readable from the back of a room. A tap enlarges the QR code to the full screen. */
   interface Props {
@@ -42,9 +43,12 @@
   </button>
   {#if onOwnMachine(url)}
     <p class="small">
-      Other devices cannot open this link, because you opened this page as <span translate="no">
+      <Text value="Other devices cannot open this link, because you opened this page as" />
+      <span translate="no">
         {new URL(url).hostname}
-      </span>. Open it at this machine’s network address instead, and start the room there.
+      </span><Text
+        value=". Open it at this machine’s network address instead, and start the room there."
+      />
     </p>
   {/if}
   {#if !bare}

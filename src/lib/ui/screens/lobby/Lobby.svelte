@@ -21,6 +21,7 @@
   import ThemeToggle from '#ui/base/kit/ThemeToggle.svelte';
   import { hereWords } from './lobby-words.ts';
   import Wordmark from '#ui/base/kit/Wordmark.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** The facilitator's lobby before the first epoch, and everybody's while the room is split into groups. */
   interface Props {
@@ -67,7 +68,7 @@
 
   <section class="people surface" aria-label="People">
     <div class="row spread">
-      <h1>{hereWords(members, hall)}</h1>
+      <h1><Text value={hereWords(members, hall)} /></h1>
       <PeopleButton />
     </div>
     <LobbyMembers {members} />

@@ -5,6 +5,7 @@
   import Icon from '#ui/base/kit/Icon.svelte';
   import { count } from '#ui/base/kit/words/amounts.ts';
   import { shortList } from '#ui/base/kit/words/names.ts';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** The big room while it is split: who is in which group, and the button that calls everybody back. */
   interface Props {
@@ -19,7 +20,7 @@
   const away = (group: GroupLine) => group.members.filter(({ here }) => !here).length;
 </script>
 
-<h2>Split into {count(groups.length, 'group')}</h2>
+<h2><Text value="Split into {count(groups.length, 'group')}" /></h2>
 {#if facilitator}
   <ConfirmButton
     label="Back to the big room"
@@ -32,8 +33,10 @@
   </p>
 {:else}
   <p class="small" role="status">
-    {facilitatorName} has split the room, and will call everybody back. You were not in the draw, but
-    you can watch a group or join one.
+    <Text
+      value="{facilitatorName} has split the room, and will call everybody back. You were not in
+      the draw, but you can watch a group or join one."
+    />
   </p>
 {/if}
 
@@ -41,29 +44,36 @@
   {#each groups as group (group.code)}
     <li class="stack tight">
       <div class="head row wrap">
-        <h3>Group {group.number}</h3>
+        <h3><Text value="Group {group.number}" /></h3>
         <span class="mono soft" translate="no">{group.code}</span>
         <a class="button" href={actions.hrefOf(group, 'watch')} target="_blank" rel="noopener">
-          <Icon name="screen" size={16} />Watch<span class="unseen">group {group.number}</span>
+          <Icon name="screen" size={16} />Watch<span class="unseen">
+            <Text value="group {group.number}" />
+          </span>
         </a>
         {#if !facilitator}
           <a class="button" href={actions.hrefOf(group, 'r')}>
-            <Icon name="right" size={16} />Join<span class="unseen">group {group.number}</span>
+            <Icon name="right" size={16} />Join<span class="unseen">
+              <Text value="group {group.number}" />
+            </span>
           </a>
         {/if}
       </div>
       <p>
         {#each group.members as { name, here }, i (i)}
           <span class="member" class:soft={facilitator && !here}>
-            {#if i === 0}<Icon name="crown" size={14} />{/if}{name}{i < group.members.length - 1
-              ? ','
-              : ''}
+            {#if i === 0}<Icon name="crown" size={14} />{/if}<Text
+              value="{name}{i < group.members.length - 1 ? ',' : ''}"
+            />
           </span>
         {/each}
       </p>
       {#if facilitator && away(group) > 0}
         <p class="small tone-unknown">
-          {away(group)} not connected. This room’s link leads to the group, and later back here.
+          <Text
+            value="{away(group)} not connected. This room’s link leads to the group, and later back
+            here."
+          />
         </p>
       {/if}
     </li>
@@ -72,7 +82,7 @@
 
 {#if facilitator && left.length > 0}
   <p class="small">
-    In no group: {shortList(left, 8)}. They see this list and can join a group.
+    <Text value="In no group: {shortList(left, 8)}. They see this list and can join a group." />
   </p>
 {/if}
 

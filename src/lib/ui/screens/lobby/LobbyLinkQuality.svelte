@@ -1,5 +1,6 @@
 <script lang="ts">
   import { timingOf, type MeasuredPace } from '#protocols/shared/contract/timing.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import type { RoomHeader } from '#ui/cluster/status/header.ts';
   import type { LobbyMember } from '#ui/cluster/model/members.ts';
   import { screenOf } from '#ui/cluster/protocols/registry.ts';
@@ -41,10 +42,10 @@
 
 <section class="stack" aria-label="Network between these devices">
   <p role="status">
-    <span class="tone-{verdict.tone}">{verdict.text}</span>
-    {verdict.remedy}
+    <span class="tone-{verdict.tone}"><Text value={verdict.text} /></span>
+    <Text value={verdict.remedy} />
   </p>
-  {#each notes as note (note)}<p class="small soft">{note}</p>{/each}
+  {#each notes as note (note)}<p class="small soft"><Text value={note} /></p>{/each}
 
   {#if members.length <= tableMax}
     <TripMatrix {members} {pairs} />
@@ -52,13 +53,13 @@
     <ol aria-label="The worst pairs" class="number">
       {#each worst as pair (pair.a.id + pair.b.id)}
         <li>
-          <strong>{pair.a.name} – {pair.b.name}</strong>
-          <span class="tone-{pair.tone}">{pairWords(pair)}</span>
+          <strong><Text value="{pair.a.name} – {pair.b.name}" /></strong>
+          <span class="tone-{pair.tone}"><Text value={pairWords(pair)} /></span>
         </li>
       {/each}
     </ol>
     <details bind:open={pairsOpen}>
-      <summary>All {pairs.length} pairs</summary>
+      <summary><Text value="All {pairs.length} pairs" /></summary>
       {#if pairsOpen}<TripMatrix {members} {pairs} />{/if}
     </details>
   {/if}
@@ -69,7 +70,7 @@
         <thead>
           <tr>
             <th scope="col">Device</th>
-            <th scope="col">WebRTC</th>
+            <th scope="col"><Text value="WebRTC" /></th>
             <th scope="col">Addresses</th>
             <th scope="col">Late</th>
             <th scope="col">Storage</th>
@@ -79,11 +80,11 @@
           {#each members as member (member.id)}
             {@const cells = deviceCells(member)}
             <tr>
-              <th scope="row">{member.name}</th>
-              <td class:tone-fail={cells.webRtc === 'no'}>{cells.webRtc}</td>
-              <td>{cells.addresses}</td>
-              <td class="number">{cells.late}</td>
-              <td>{cells.storage}</td>
+              <th translate="no" scope="row">{member.name}</th>
+              <td class:tone-fail={cells.webRtc === 'no'}><Text value={cells.webRtc} /></td>
+              <td><Text value={cells.addresses} /></td>
+              <td class="number"><Text value={cells.late} /></td>
+              <td><Text value={cells.storage} /></td>
             </tr>
           {/each}
         </tbody>
@@ -96,10 +97,10 @@
     <div class="proposal row wrap spread">
       <p class="small number">
         <strong>Measured pace.</strong>
-        {pace(timingOf(proposal))}
+        <Text value={pace(timingOf(proposal))} />
       </p>
       <button type="button" disabled={adopted} onclick={() => onAdopt(proposal)}>
-        {adopted ? 'In use' : 'Use these timeouts'}
+        <Text value={adopted ? 'In use' : 'Use these timeouts'} />
       </button>
     </div>
   {/if}

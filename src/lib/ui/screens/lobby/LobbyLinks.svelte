@@ -3,6 +3,7 @@
   import type { LobbyMember } from '#ui/cluster/model/members.ts';
   import { memberPairs, pairsInWords, reachedInWords, type MemberPair } from './links.ts';
   import { initials } from '#ui/base/kit/words/names.ts';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** Who is connected with whom, as a small ring and in words. */
   interface Props {
@@ -79,7 +80,9 @@
       {/if}
     {/each}
   </svg>
-  <figcaption class="small" class:tone-ok={whole}><span role="status">{words}</span></figcaption>
+  <figcaption class="small" class:tone-ok={whole}>
+    <span role="status"><Text value={words} /></span>
+  </figcaption>
 </figure>
 
 <style>

@@ -2,6 +2,7 @@
   import type { IconName } from '#ui/base/kit/icons.ts';
   import type { LobbyMember } from '#ui/cluster/model/members.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { isDetour, linkTones, linkWords } from '#ui/cluster/model/link-words.ts';
 
   /** One chip for each member. */
@@ -27,10 +28,12 @@
   {#each members as member (member.id)}
     <li class="row wrap" class:mine={member.mine} class:screen={!member.wantsSeat}>
       <Icon name={iconOf(member)} size={16} />
-      <bdi class="name">{member.name}</bdi>
-      <span class="small soft">{tags(member)}</span>
+      <bdi class="name" translate="no">{member.name}</bdi>
+      {#if tags(member)}<span class="small soft"><Text value={tags(member)} /></span>{/if}
       {#if member.link !== null && (member.link.state !== 'up' || isDetour(member.link.path))}
-        <span class="small tone-{linkTones[member.link.state]}">{linkWords(member.link)}</span>
+        <span class="small tone-{linkTones[member.link.state]}">
+          <Text value={linkWords(member.link)} />
+        </span>
       {/if}
     </li>
   {/each}
@@ -59,10 +62,6 @@
 
   .name {
     font-weight: var(--semibold);
-  }
-
-  .small:empty {
-    display: none;
   }
 
   @keyframes arrive {

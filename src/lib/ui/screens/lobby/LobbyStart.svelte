@@ -10,6 +10,7 @@
   import type { LobbyActions } from './view.ts';
   import BotSeats from '#ui/panels/bots/BotSeats.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import ProfilePicker from '#ui/panels/epoch/ProfilePicker.svelte';
   import ProtocolPicker from '#ui/panels/epoch/ProtocolPicker.svelte';
   import SplitSheet from './SplitSheet.svelte';
@@ -40,10 +41,10 @@
   const me = $derived(members.find((member) => member.mine));
 </script>
 
-{#if header.group && header.facilitator}<p>{groupWords(header)}</p>{/if}
+{#if header.group && header.facilitator}<p><Text value={groupWords(header)} /></p>{/if}
 {#if me}
   <fieldset class="cards">
-    <legend>You, {me.name}</legend>
+    <legend><Text value="You, {me.name}" /></legend>
     <label class:chosen={me.wantsSeat}>
       <input type="radio" name="seat" checked={me.wantsSeat} onchange={actions.takeSeat} />
       <span><strong>Take a seat.</strong> This tab is a replica: it keeps a copy of the data.</span>
@@ -90,24 +91,32 @@
       aria-describedby="start-note"
       onclick={start}
     >
-      Start {leftOut.length > 0 ? `without ${fewNames(leftOut)}` : header.protocolTitle}
+      <Text
+        value="Start {leftOut.length > 0 ? `without ${fewNames(leftOut)}` : header.protocolTitle}"
+      />
     </button>
     {#if startDisabledBecause !== null}
-      <p id="start-note" class="number">{startDisabledBecause}</p>
+      <p id="start-note" class="number"><Text value={startDisabledBecause} /></p>
     {:else if hall.count > 0}
       <p id="start-note" role="status">
-        {isStarting
-          ? 'Devices from the hall connect to the others…'
-          : 'People from the hall get the free seats, raised hands first.'}
+        <Text
+          value={isStarting
+            ? 'Devices from the hall connect to the others…'
+            : 'People from the hall get the free seats, raised hands first.'}
+        />
       </p>
     {:else if leftOut.length > 0}
       <p id="start-note">
-        There is no link to {fewNames(leftOut)} yet. People without a link get no seat; they can watch
-        when it is there.
+        <Text
+          value="There is no link to {fewNames(leftOut)} yet. People without a link get no seat;
+          they can watch when it is there."
+        />
       </p>
     {:else if willing > seats}
       <p id="start-note" class="number">
-        The first {seats} of {willing} get a seat. The others watch and send commands.
+        <Text
+          value="The first {seats} of {willing} get a seat. The others watch and send commands."
+        />
       </p>
     {/if}
   </div>
@@ -124,7 +133,10 @@
         <Icon name="groups" />Split into groups
       </button>
       <p id="split-why" class="small soft">
-        {split.disabledBecause ?? 'Groups are drawn at random. Each gets its own room and cluster.'}
+        <Text
+          value={split.disabledBecause ??
+            'Groups are drawn at random. Each gets its own room and cluster.'}
+        />
       </p>
     </div>
   {/if}

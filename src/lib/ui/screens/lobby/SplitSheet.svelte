@@ -7,6 +7,7 @@
   import Icon from '#ui/base/kit/Icon.svelte';
   import Sheet from '#ui/base/kit/Sheet.svelte';
   import { shortList } from '#ui/base/kit/words/names.ts';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** Draws random groups of a chosen size, draws again on request, and sends everybody to their group. */
   interface Props {
@@ -48,11 +49,13 @@
 
 <Sheet title="Split into groups" wide {onClose}>
   <p class="soft small">
-    Every group gets its own room, and everybody moves there automatically. You stay here. You can
-    watch each group and call everybody back to this room.
-    {#if split.undrawn.length > 0}Not in the draw (no seat, or no link): {shortList(
-        split.undrawn,
-      )}.{/if}
+    <Text
+      value="Every group gets its own room, and everybody moves there automatically. You stay here.
+      You can watch each group and call everybody back to this room.
+      {split.undrawn.length > 0
+        ? `Not in the draw (no seat, or no link): ${shortList(split.undrawn)}.`
+        : ''}"
+    />
   </p>
 
   <fieldset class="stack">
@@ -66,13 +69,13 @@
             value={size}
             checked={size === least}
             onchange={() => choose(size)}
-          />{size}
+          /><Text value={size} />
         </label>
       {/each}
     </div>
     <p class="number" role="status">
-      <strong>{drawWords(drawnSizes)}.</strong>
-      {strengthWords(Math.min(...drawnSizes))}
+      <strong><Text value="{drawWords(drawnSizes)}." /></strong>
+      <Text value={strengthWords(Math.min(...drawnSizes))} />
     </p>
   </fieldset>
 
@@ -80,12 +83,18 @@
 
   {#if came.length > 0 || went.length > 0}
     <p class="note" role="status">
-      {#if came.length > 0}{names(came)} came after this draw. Draw again to put them in a group.{/if}
-      {#if went.length > 0}{names(went)} left after this draw. They find their group when they come back.{/if}
+      <Text
+        value="{came.length > 0
+          ? `${names(came)} came after this draw. Draw again to put them in a group.`
+          : ''}
+        {went.length > 0
+          ? `${names(went)} left after this draw. They find their group when they come back.`
+          : ''}"
+      />
     </p>
   {/if}
   {#if split.disabledBecause !== null}
-    <p class="note" id="split-note" role="status">{split.disabledBecause}</p>
+    <p class="note" id="split-note" role="status"><Text value={split.disabledBecause} /></p>
   {/if}
 
   <div class="do wrap">

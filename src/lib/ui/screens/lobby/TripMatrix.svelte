@@ -3,6 +3,7 @@
   import { tripText, pairWords, type PairQuality } from './link-quality.ts';
   import { initials } from '#ui/base/kit/words/names.ts';
   import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** A table of the round trips between all pairs, as colours and numbers in ms. */
   interface Props {
@@ -28,8 +29,8 @@
         <td></td>
         {#each members as member (member.id)}
           <th scope="col" title={member.name}>
-            <span aria-hidden="true">{initials(member.name)}</span>
-            <span class="unseen">{member.name}</span>
+            <span aria-hidden="true"><Text value={initials(member.name)} /></span>
+            <span class="unseen" translate="no">{member.name}</span>
           </th>
         {/each}
       </tr>
@@ -37,7 +38,7 @@
     <tbody>
       {#each members as row (row.id)}
         <tr>
-          <th scope="row">{row.name}</th>
+          <th scope="row"><Text value={row.name} /></th>
           {#each members as column (column.id)}
             {@const pair = pairOf.get(row.id + column.id)}
             {#if pair}
@@ -45,7 +46,7 @@
                 class="number wash-{pair.tone}"
                 title="{row.name} – {column.name}: {pairWords(pair)}"
               >
-                {tripText(pair)}
+                <Text value={tripText(pair)} />
               </td>
             {:else}
               <td class="self"></td>
@@ -57,7 +58,7 @@
   </table>
 </ScrollRegion>
 {#if pairs.some(({ path }) => path === 'relayed' || path === 'turn')}
-  <p class="small soft">In ms. R: through the server. T: through a TURN server.</p>
+  <p class="small soft"><Text value="In ms. R: through the server. T: through a TURN server." /></p>
 {/if}
 
 <style>

@@ -3,6 +3,7 @@
   import { onOwnMachine } from '#ui/base/addresses/addresses.ts';
   import { fit } from '#ui/base/kit/fit.ts';
   import Qr from '#ui/base/kit/Qr.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import Slide from '#ui/cluster/stage/Slide.svelte';
 
   /** The wall before the start: how to get in, and who has come. */
@@ -31,7 +32,9 @@
       <h1 class="mono" translate="no" aria-label="Room code {[...code].join(' ')}">
         {code.slice(0, 3)}<i></i>{code.slice(3)}
       </h1>
-      <h2 class="number">{people === 0 ? 'Nobody has come yet' : `${count} come`}</h2>
+      <h2 class="number">
+        <Text value={people === 0 ? 'Nobody has come yet' : `${count} come`} />
+      </h2>
       <ul class="wrap" aria-label="Who has come, the newest first">
         {#each newest as name, i (i)}
           <li class="ellipsis" data-spare={-i}><bdi translate="no">{name}</bdi></li>
@@ -44,7 +47,10 @@
       </p>
       {#if onOwnMachine(url)}
         <p class="small tone-unknown">
-          Other devices cannot open this address. Open Synod at this machine’s network address.
+          <Text
+            value="Other devices cannot open this address. Open Synod at this machine’s network
+            address."
+          />
         </p>
       {/if}
     </div>

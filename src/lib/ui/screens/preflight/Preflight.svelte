@@ -2,6 +2,7 @@
   import { onMount } from 'svelte';
   import { DeviceCheck } from './device-check.svelte.ts';
   import Page from '#ui/base/site/Page.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** Checks of this device before a workshop. Each line says what would help. */
   const preflight = new DeviceCheck();
@@ -22,16 +23,16 @@
   section="rooms"
   lead="Can this browser be a replica in this network? Try it before a workshop."
 >
-  <p class="summary tone-{summary.tone}" role="status">{summary.text}</p>
+  <p class="summary tone-{summary.tone}" role="status"><Text value={summary.text} /></p>
 
   <ul class="surface">
     {#each checks as { title, tone, text, remedy } (title)}
       <li>
-        <span class="sign wash-{tone}" aria-hidden="true">{signs[tone]}</span>
-        <h2>{title}<span class="unseen">: {marks[tone]}</span></h2>
+        <span class="sign wash-{tone}" aria-hidden="true"><Text value={signs[tone]} /></span>
+        <h2><Text value={title} /><span class="unseen"><Text value=": {marks[tone]}" /></span></h2>
         <p>
-          {text}
-          {#if remedy !== ''}<span class="remedy">{remedy}</span>{/if}
+          <Text value={text} />
+          {#if remedy !== ''}<span class="remedy"><Text value={remedy} /></span>{/if}
         </p>
       </li>
     {/each}
@@ -39,7 +40,7 @@
 
   <div class="again row loose wrap">
     <button type="button" disabled={running} onclick={() => void preflight.run()}>
-      {running ? 'Looking…' : 'Look again'}
+      <Text value={running ? 'Looking…' : 'Look again'} />
     </button>
     <p class="small soft">
       To test the links between devices, start a room and let the others join. The lobby shows a

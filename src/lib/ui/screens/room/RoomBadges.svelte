@@ -2,6 +2,7 @@
   import { protocolNamed } from '#protocols/registry.ts';
   import type { RoomHeader } from '#ui/cluster/status/header.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** Badges for everything unusual in the room: frozen, locked, a lab, options that are on. */
   interface Props {
@@ -14,7 +15,9 @@
 </script>
 
 {#if header.group}
-  <span class="badge"><Icon name="groups" size={14} />Group {header.group.number}</span>
+  <span class="badge">
+    <Icon name="groups" size={14} /><Text value="Group {header.group.number}" />
+  </span>
 {/if}
 {#if header.frozen}<span class="badge frozen"><Icon name="snow" size={14} />Frozen</span>{/if}
 {#if header.recorded}
@@ -26,11 +29,11 @@
 {#if !header.lies}<span class="badge"><Icon name="mask" size={14} />No lies</span>{/if}
 {#if header.bug !== null}
   <span class="badge lab" title="Every replica of this epoch makes this mistake on purpose">
-    Lab: {header.bug}
+    <Text value="Lab: {header.bug}" />
   </span>
 {/if}
 {#each on as { name, title, gives } (name)}
-  <span class="badge" title={gives}>{title}</span>
+  <span class="badge" title={gives}><Text value={title} /></span>
 {/each}
 {#if !header.seated}<span class="badge"><Icon name="screen" size={14} />No seat</span>{/if}
 

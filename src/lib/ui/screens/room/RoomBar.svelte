@@ -14,6 +14,7 @@
   import { lyingOf } from '#ui/cluster/lies/budget.ts';
   import { outlook, vitalsSentence } from '#ui/cluster/status/words.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** The bar at the top: the room, the epoch, and whether it can still commit. */
   interface Props {
@@ -37,7 +38,7 @@
 </script>
 
 <header class="toolbar" class:full={header.facilitator}>
-  <h1 class="unseen">Room {header.code}</h1>
+  <h1 class="unseen"><Text value="Room {header.code}" /></h1>
   <button
     class="code mono"
     type="button"
@@ -49,8 +50,10 @@
   <div class="what">
     <div class="first wrap spread">
       <p class="vitals number">
-        {lookBack().picture ? 'Now: ' : ''}<Explained text={vitalsSentence(header)} />:
-        <span class="tone-{hope.tone}">{hope.text}</span>
+        <Text value={lookBack().picture ? 'Now: ' : ''} /><Explained
+          text={vitalsSentence(header)}
+        />:
+        <span class="tone-{hope.tone}"><Text value={hope.text} /></span>
       </p>
       <span class="signaling"><SignalingNote signaling={header.signaling} /></span>
     </div>

@@ -1,5 +1,6 @@
 <script lang="ts">
   import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** Asks a person once to keep the screen on, when the browser cannot do it by itself. */
   interface Props {
@@ -12,7 +13,7 @@
 <aside class="wash-unknown small row" aria-label="Keep the screen on">
   <Icon name="clock" size={16} />
   <p>
-    Keep the screen on, or your {device} may put this tab to sleep.
+    <Text value="Keep the screen on, or your {device} may put this tab to sleep." />
     <span>The others would then see your replica as “slow, not dead”.</span>
   </p>
   <button class="quiet" type="button" onclick={onRead}>Got it</button>

@@ -5,6 +5,7 @@
   import type { RoomView } from './view.ts';
   import { lyingOf } from '#ui/cluster/lies/budget.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import { getLookBack } from '#ui/cluster/time/context.ts';
   import { outlook, vitalsSentence } from '#ui/cluster/status/words.ts';
@@ -37,8 +38,8 @@
 
 <Slide isWall {notes} {foot}>
   {#snippet head()}
-    <h1>{header.protocolTitle}</h1>
-    <p class="soft number">{vitalsSentence(header)}</p>
+    <h1><Text value={header.protocolTitle} /></h1>
+    <p class="soft number"><Text value={vitalsSentence(header)} /></p>
     {@render corner()}
   {/snippet}
   {@render children()}
@@ -47,13 +48,20 @@
     <p>
       {#if sides.length > 1}
         <span class="tone-unknown">
-          The network is split into {sides.length} sides. A side needs {header.quorum} to go on.
+          <Text
+            value="The network is split into {sides.length} sides. A side needs {header.quorum} to
+            go on."
+          />
         </span>
-      {:else}<span class="tone-{hope.tone}">{hope.text}</span>{/if}
+      {:else}<span class="tone-{hope.tone}"><Text value={hope.text} /></span>{/if}
       {#if budget && budget.declared.length > budget.f}<span class="tone-fail">
-          More faults than {header.protocolTitle} tolerates: errors are now possible.
+          <Text
+            value="More faults than {header.protocolTitle} tolerates: errors are now possible."
+          />
         </span>{/if}
-      {#if instances}<span class="soft">{botsOnlySentence(seats, instances)}</span>{/if}
+      {#if instances}<span class="soft">
+          <Text value={botsOnlySentence(seats, instances)} />
+        </span>{/if}
     </p>
   {/snippet}
 </Slide>

@@ -2,6 +2,7 @@
   import { eraColour } from '#ui/base/kit/colours.ts';
   import { type SeatView, isAlive, isLeading } from '#ui/cluster/model/seat.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
 
   /** Tells a person that their replica has just become the leader. Presses pass through it, and end it. */
@@ -57,18 +58,20 @@
       <div class="card">
         <Icon name="crown" size={64} />
         <strong>You lead now</strong>
-        <p>In {terms.era} {era}, your device puts the commands in order.</p>
+        <p><Text value="In {terms.era} {era}, your device puts the commands in order." /></p>
         {#if voters.length <= namedMax}
           <ul aria-hidden="true">
             {#each voters as seat (seat.id)}
               {@const answer = answerOf(seat)}
               <li class={icons[answer]}>
-                <i><Icon name={icons[answer]} /></i><b class="ellipsis">{seat.name}</b>{answer}
+                <i><Icon name={icons[answer]} /></i><b class="ellipsis" translate="no">
+                  {seat.name}
+                </b><Text value={answer} />
               </li>
             {/each}
           </ul>
         {/if}
-        <p><b>{quorum} of {voters.length}</b> must be with you.</p>
+        <p><b><Text value="{quorum} of {voters.length}" /></b> must be with you.</p>
       </div>
     </div>
   {/if}

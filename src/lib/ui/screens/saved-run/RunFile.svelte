@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { PlayedFile, LoadingProgress, SavedRoom } from './saved-room.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** Plays a saved run again. People choose the file, or drop it anywhere on the page. */
   interface Props {
@@ -96,17 +97,17 @@
   </label>
   <div role="status">
     {#if work}
-      <p class="number">{work} {name}: {Math.floor(100 * share)} %</p>
+      <p class="number"><Text value="{work} {name}: {Math.floor(100 * share)} %" /></p>
       <progress value={share} aria-label="Replay"></progress>
     {:else if problem !== ''}
-      <p class="tone-fail">{name}: {problem}</p>
+      <p class="tone-fail"><Text value="{name}: {problem}" /></p>
     {:else if played?.runCode}
       <p>
         This run has code that people wrote. It would run in a sandbox, where it reaches no key, no
         storage and no network.
       </p>
     {:else if result}
-      <p><strong class="tone-{tones[result.state]}">{result.title}.</strong></p>
+      <p><strong class="tone-{tones[result.state]}"><Text value="{result.title}." /></strong></p>
     {/if}
   </div>
   {#if work}<button type="button" onclick={() => running?.abort()}>Cancel</button>{/if}
@@ -121,24 +122,25 @@
       {@const { title, event, recorded, now, because } = result.difference}
       <dl class="facts">
         <dt>First difference</dt>
-        <dd>{title}</dd>
+        <dd><Text value={title} /></dd>
         <dt>After</dt>
-        <dd>{event}</dd>
+        <dd><Text value={event} /></dd>
         <dt>Recorded</dt>
         <dd><code translate="no">{recorded}</code></dd>
         <dt>Now</dt>
         <dd><code translate="no">{now}</code></dd>
       </dl>
-      {#if because !== ''}<p class="small">{because}</p>{/if}
+      {#if because !== ''}<p class="small"><Text value={because} /></p>{/if}
     {/if}
     <ul class="small number">
       {#each result.lives as life, i (i)}
         <li>
-          <strong>{life.title}</strong>: <span class="tone-{tones[life.state]}">{life.result}</span>
-          {#each life.gaps as gap (gap)}<span class="soft"> {gap}</span>{/each}
+          <strong><Text value={life.title} /></strong>:
+          <span class="tone-{tones[life.state]}"><Text value={life.result} /></span>
+          {#each life.gaps as gap (gap)}<span class="soft"> <Text value={gap} /></span>{/each}
         </li>
       {/each}
-      {#each result.gaps as gap (gap)}<li>{gap}</li>{/each}
+      {#each result.gaps as gap (gap)}<li><Text value={gap} /></li>{/each}
     </ul>
   {/if}
 </section>

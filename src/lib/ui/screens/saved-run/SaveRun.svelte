@@ -3,6 +3,7 @@
   import type { SaveOptions } from '#runtime/room/recording/saved-run.ts';
   import { Saving } from './saving.svelte.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** Says whether the room is recorded, and saves recordings: all for a facilitator, else the own one. */
   interface Props {
@@ -24,11 +25,13 @@
 
 {#if recorded}
   <p class="small">
-    Every tab records all that its replica takes in, writes and sends. A saved run can be played
-    again, step by step.
-    {#if !isFacilitator}
-      You save only your own replica’s recording. A facilitator can save those of all.
-    {/if}
+    <Text
+      value="Every tab records all that its replica takes in, writes and sends. A saved run can be
+      played again, step by step.
+      {!isFacilitator
+        ? 'You save only your own replica’s recording. A facilitator can save those of all.'
+        : ''}"
+    />
   </p>
   <label class="small checkable">
     <input type="checkbox" bind:checked={anonymous} disabled={saving.isBusy} />
@@ -36,9 +39,11 @@
     again.
   </label>
   <button type="button" onclick={press}>
-    {#if saving.isBusy}Cancel{:else}<Icon name="disk" />Save this run{/if}
+    {#if saving.isBusy}<Text value="Cancel" />{:else}<Icon name="disk" /><Text
+        value="Save this run"
+      />{/if}
   </button>
-  <p class="small number" role="status">{saving.text}</p>
+  <p class="small number" role="status"><Text value={saving.text} /></p>
 {:else}
   <p class="small">The facilitator has switched off recording. Nothing is kept.</p>
 {/if}

@@ -8,6 +8,7 @@
   import Icon from '#ui/base/kit/Icon.svelte';
   import Header from '#ui/base/site/Header.svelte';
   import Title from '#ui/base/site/Title.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { skeletonOf } from './course/skeleton.ts';
   import Task from './course/Task.svelte';
   import FilePane from './FilePane.svelte';
@@ -121,7 +122,7 @@
     <div class="top stack">
       <div class="row wrap loose">
         <div class="name">
-          <h1>Write a Raft</h1>
+          <h1><Text value="Write a Raft" /></h1>
           <a class="small soft" href="#/code/lie">Or write your own lie</a>
         </div>
         <StageBar
@@ -132,7 +133,9 @@
         />
       </div>
       {#if refusal !== ''}
-        <p class="refusal surface wash-fail" role="alert">{`${refusal} Your text is unchanged.`}</p>
+        <p class="refusal surface wash-fail" role="alert">
+          <Text value="{refusal} Your text is unchanged." />
+        </p>
       {/if}
     </div>
 

@@ -8,6 +8,7 @@
   import FileMenu from '#features/own-code/ui/editor/FileMenu.svelte';
   import type { LineMark } from '#features/own-code/ui/editor/marks.ts';
   import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import ApiGuide from './course/ApiGuide.svelte';
   import LinkSheet from './LinkSheet.svelte';
 
@@ -42,7 +43,9 @@
     </button>
     <ul class="legend wrap soft">
       {#if !isGuide && step !== null}
-        {#if has('ran')}<li>{step > 0 ? `ran in step ${step}` : 'ran at the start'}</li>{/if}
+        {#if has('ran')}<li>
+            <Text value={step > 0 ? `ran in step ${step}` : 'ran at the start'} />
+          </li>{/if}
         {#if has('disk')}<li class="disk">changed the disk</li>{/if}
       {/if}
     </ul>

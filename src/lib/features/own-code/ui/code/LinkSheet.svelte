@@ -2,6 +2,7 @@
   import { codeLink, type LinkedCode } from '#features/own-code/judge/link.ts';
   import CopyField from '#ui/base/kit/CopyField.svelte';
   import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** The link to a file, or to a run of it. */
   interface Props {
@@ -15,10 +16,12 @@
 <Sheet title="Share a link" {onClose}>
   {#if link}
     <p>
-      {code.run
-        ? 'The link contains this run, and the text that played it.'
-        : 'The link contains your text as it is now, and the stage.'}
-      No server stores it. The text runs only when its reader presses a button.
+      <Text
+        value="{code.run
+          ? 'The link contains this run, and the text that played it.'
+          : 'The link contains your text as it is now, and the stage.'}
+        No server stores it. The text runs only when its reader presses a button."
+      />
     </p>
     <CopyField
       label={code.run ? 'Link to this run' : 'Link to this file'}

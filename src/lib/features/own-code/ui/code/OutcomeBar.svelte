@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { StageNumber } from '#features/own-code/judge/run.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import ToneMark from './ToneMark.svelte';
   import type { FileTrial } from './trial.svelte.ts';
   import { trialWords } from './words.ts';
@@ -27,10 +28,10 @@
     <ToneMark {tone} />
     <div>
       <p class="title">
-        <strong>{title}</strong>
+        <strong><Text value={title} /></strong>
         {#if isStale && tone !== 'plain'}<span class="small">(before your last edit)</span>{/if}
       </p>
-      <p class="small">{text}</p>
+      <p class="small"><Text value={text} /></p>
     </div>
   </div>
   {#if outcome.type === 'checking'}
@@ -39,7 +40,7 @@
     <button type="button" onclick={() => trial.cancel()}>Cancel</button>
   {:else if isPassed && stage < 5}
     <button type="button" onclick={() => onStage((stage + 1) as StageNumber)}>
-      {`Go on to stage ${stage + 1}`}<Icon name="right" size={16} />
+      <Text value="Go on to stage {stage + 1}" /><Icon name="right" size={16} />
     </button>
   {:else if trial.run}
     <button
@@ -49,7 +50,7 @@
       onclick={() => trial.playAgain()}
     >
       <Icon name={trial.shown ? 'restart' : 'play'} size={16} />
-      {trial.shown ? 'Play this run again' : 'Play this run'}
+      <Text value={trial.shown ? 'Play this run again' : 'Play this run'} />
     </button>
   {/if}
 </div>

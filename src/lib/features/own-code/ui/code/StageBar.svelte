@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import { stageSchema, type StageNumber } from '#features/own-code/judge/run.ts';
   import type { Draft } from '#features/own-code/ui/editor/draft.svelte.ts';
   import { stageTexts } from './course/stages.ts';
@@ -28,8 +29,13 @@
       >
         <ToneMark {tone} />
         <span class="words">
-          <span>{stage} <span class="long">{stageTexts[stage].title}</span></span>
-          <span class="long state number {isSoft ? 'soft' : `tone-${tone}`}">{text}</span>
+          <span>
+            <Text value={stage} />
+            <span class="long"><Text value={stageTexts[stage].title} /></span>
+          </span>
+          <span class="long state number {isSoft ? 'soft' : `tone-${tone}`}">
+            <Text value={text} />
+          </span>
         </span>
       </button>
     </li>

@@ -4,6 +4,7 @@
   import { EditorView, type ViewUpdate } from '@codemirror/view';
   import { untrack } from 'svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { editing } from './editing.ts';
   import { editorLook } from './look.ts';
   import { markedLines, scrollToLine, showMarks } from './marking.ts';
@@ -121,9 +122,10 @@
       <button class="quiet tone-fail" type="button" onclick={showProblem}>
         <Icon name="warning" size={14} />
         <span class="ellipsis">
-          {problems.length > 1
-            ? `${problems.length} type errors. `
-            : ''}{`Line ${problems[0].line}:`}
+          <Text
+            value="{problems.length > 1 ? `${problems.length} type errors. ` : ''}Line {problems[0]
+              .line}:"
+          />
           <span translate="no">{problems[0].message}</span>
         </span>
       </button>
@@ -134,10 +136,10 @@
         The check of types has stopped. Try again
       </button>
     {:else}
-      <p>{isChecked ? 'No type errors' : 'Types are loading…'}</p>
+      <p><Text value={isChecked ? 'No type errors' : 'Types are loading…'} /></p>
     {/if}
     <p id="{id}-keys" class="keys" hidden={problems.length > 0}>
-      {`${onRun ? `${modifier} Enter runs it. ` : ''}Esc, then Tab leaves.`}
+      <Text value={`${onRun ? `${modifier} Enter runs it. ` : ''}Esc, then Tab leaves.`} />
     </p>
   </div>
 </div>

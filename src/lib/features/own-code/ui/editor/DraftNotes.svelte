@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import type { Draft } from './draft.svelte.ts';
   import { downloadText } from './files.ts';
 
@@ -18,9 +19,13 @@
 {#if draft.isVisiting || draft.isForeign}
   <div class="row wrap spread small wash-unknown">
     <p role="status">
-      <strong>{`This text came from a ${draft.isVisiting ? 'link' : 'link or a file'}.`}</strong>
-      {#if draft.isForeign}It runs only when you press a button.{/if}
-      {#if draft.isVisiting}Your own text is kept.{/if}
+      <strong>
+        <Text value="This text came from a {draft.isVisiting ? 'link' : 'link or a file'}." />
+      </strong>
+      <Text
+        value="{draft.isForeign ? 'It runs only when you press a button.' : ''}
+        {draft.isVisiting ? 'Your own text is kept.' : ''}"
+      />
     </p>
     {#if draft.isVisiting}
       <button class="compact" type="button" onclick={() => draft.endVisit()}>

@@ -3,6 +3,7 @@
   import ConfirmButton from '#ui/base/kit/ConfirmButton.svelte';
   import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
   import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import type { Draft } from './draft.svelte.ts';
   import type { EarlierText } from './stored.ts';
 
@@ -30,7 +31,9 @@
       <li class="stack">
         <div class="row wrap">
           <strong>
-            {`Lines: ${text.source.split('\n').length}. Replaced ${lastSeenWords(text.until, openedAt)}.`}
+            <Text
+              value={`Lines: ${text.source.split('\n').length}. Replaced ${lastSeenWords(text.until, openedAt)}.`}
+            />
           </strong>
           <button type="button" onclick={() => restore(text)}>Bring it back</button>
           <ConfirmButton

@@ -2,6 +2,7 @@
   import type { FilesState, RoomFiles } from '#runtime/room/files/room-files.ts';
   import { sourceCharactersMax } from '#protocols/shared/contract/sandbox.ts';
   import Panel from '#ui/base/kit/Panel.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import type { LobbyMember } from '#ui/cluster/model/members.ts';
   import OpenFileButton from './OpenFileButton.svelte';
   import { lengthWords, originWords, stageNumbers, stageReached } from './words.ts';
@@ -49,15 +50,17 @@
         {#each rows as { id, name, claim, reached } (id)}
           <tr>
             <th scope="row" translate="no">{name}</th>
-            <td class="number">{claim ? stagesOf(reached) : 'not heard'}</td>
-            <td>{claim ? originWords[claim.runs].theirs : ''}</td>
+            <td class="number"><Text value={claim ? stagesOf(reached) : 'not heard'} /></td>
+            <td><Text value={claim ? originWords[claim.runs].theirs : ''} /></td>
           </tr>
         {/each}
       </tbody>
     </table>
     <p class="soft">Each tab says this about its own draft, as it is now. Nobody checks it.</p>
     {#if offer && isMine}
-      <p role="status">You offer a file of {lengthWords(offer.source)}. Each person decides.</p>
+      <p role="status">
+        <Text value="You offer a file of {lengthWords(offer.source)}. Each person decides." />
+      </p>
     {/if}
     <div class="row wrap tight">
       <OpenFileButton label="Offer a file to all" onOpen={(source) => files.offer(source)} />

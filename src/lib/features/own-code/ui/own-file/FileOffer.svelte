@@ -1,6 +1,7 @@
 <script lang="ts">
   import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
   import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { lengthWords } from './words.ts';
 
   /** A facilitator's file. It runs only after a press, and a person can read it first. */
@@ -21,8 +22,10 @@
 
 <div class="offer stack tight wash-ok">
   <p role="status">
-    <strong>{offeredBy} offers a file to everybody,</strong>
-    {lengthWords(source)}. It would run in a sandbox, and your draft stays as it is.
+    <strong><Text value="{offeredBy} offers a file to everybody," /></strong>
+    <Text
+      value="{lengthWords(source)}. It would run in a sandbox, and your draft stays as it is."
+    />
   </p>
   <div class="row wrap tight">
     {@render accept()}

@@ -11,6 +11,7 @@
   import DraftNotes from '#features/own-code/ui/editor/DraftNotes.svelte';
   import type { LineMark } from '#features/own-code/ui/editor/marks.ts';
   import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { raftDraftName, studentDraft } from './draft.ts';
   import { originWords } from './words.ts';
 
@@ -68,10 +69,12 @@
     {:else}
       <div class="row wrap spread small">
         <p>
-          This is {originWords[file.origin].mine}. An edit makes it your draft.
-          {draft.source === ''
-            ? ''
-            : '“Write code” keeps your present draft among its earlier texts.'}
+          <Text
+            value="This is {originWords[file.origin].mine}. An edit makes it your draft.
+            {draft.source === ''
+              ? ''
+              : '“Write code” keeps your present draft among its earlier texts.'}"
+          />
         </p>
         {#if draft.source !== ''}
           <button class="compact" type="button" onclick={() => (other = null)}>
@@ -92,14 +95,14 @@
     </div>
     <div class="row wrap">
       <button class="primary" type="button" disabled={isLong} onclick={use}>
-        {isSeated ? 'Restart with this text' : 'Use this text'}
+        <Text value={isSeated ? 'Restart with this text' : 'Use this text'} />
       </button>
       <a class="button" href="#/code" target="_blank" rel="noopener">Check in a new tab</a>
       <p class="small soft" role="status">
-        {#if isLong}A file may have {grouped(sourceCharactersMax)} characters.
-        {:else if isSeated}{halt
-            ? 'Your replica has stopped.'
-            : 'Your replica runs on meanwhile.'}{/if}
+        {#if isLong}<Text value="A file may have {grouped(sourceCharactersMax)} characters." />
+        {:else if isSeated}<Text
+            value={halt ? 'Your replica has stopped.' : 'Your replica runs on meanwhile.'}
+          />{/if}
       </p>
     </div>
   </div>

@@ -4,6 +4,7 @@
   import { fileOfDraft, sampleFile, type StudentDraft } from '#runtime/room/files/seat-file.ts';
   import { Draft } from '#features/own-code/ui/editor/draft.svelte.ts';
   import Panel from '#ui/base/kit/Panel.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import type { SeatView } from '#ui/cluster/model/seat.ts';
   import { raftDraftName } from './draft.ts';
   import FileOffer from './FileOffer.svelte';
@@ -52,11 +53,13 @@
       {/key}
     {/if}
     <p role="status">
-      {isSeated ? 'Your replica runs' : 'With a seat, your replica will run'}
-      <strong>{name}</strong>{file.source === null ? '.' : `, ${lengthWords(file.source)}.`}
-      {#if warning !== ''}<span class="tone-unknown">{warning}</span>{/if}
+      <Text value={isSeated ? 'Your replica runs' : 'With a seat, your replica will run'} />
+      <strong><Text value={name} /></strong><Text
+        value={file.source === null ? '.' : `, ${lengthWords(file.source)}.`}
+      />
+      {#if warning !== ''}<span class="tone-unknown"><Text value={warning} /></span>{/if}
       {#if isDraftWaiting && draft?.isForeign}
-        Your draft came from a link or a file, so it runs only if you choose it.
+        <Text value="Your draft came from a link or a file, so it runs only if you choose it." />
       {:else if isDraftWaiting && file.origin === 'draft'}
         <strong>You have edited it since.</strong>
       {/if}
@@ -64,7 +67,7 @@
     <div class="row wrap tight">
       {#if !isBot}
         <button class="compact" type="button" onclick={() => (isEditing = true)}>
-          {halt?.line ? `Edit line ${halt.line}` : 'Edit'}
+          <Text value={halt?.line ? `Edit line ${halt.line}` : 'Edit'} />
         </button>
       {/if}
       {#if draft && isDraftWaiting}

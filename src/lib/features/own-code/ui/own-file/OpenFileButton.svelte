@@ -1,6 +1,7 @@
 <script lang="ts">
   import { sourceCharactersMax } from '#protocols/shared/contract/sandbox.ts';
   import { grouped } from '#runtime/budget/limits.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import { sourceInFile } from '#features/own-code/ui/editor/files.ts';
 
   /** Reads a file of the person's device, or says why it cannot. */
@@ -28,9 +29,9 @@
   }
 </script>
 
-<button class="compact" type="button" onclick={() => field.click()}>{label}</button>
+<button class="compact" type="button" onclick={() => field.click()}><Text value={label} /></button>
 <input bind:this={field} type="file" accept=".ts,.js,.txt" hidden onchange={open} />
-{#if problem !== ''}<p class="small tone-fail" role="alert">{problem}</p>{/if}
+{#if problem !== ''}<p class="small tone-fail" role="alert"><Text value={problem} /></p>{/if}
 
 <style>
   p {

@@ -1,5 +1,6 @@
 <script lang="ts">
   import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import type { SeatView } from '#ui/cluster/model/seat.ts';
 
   /** What the file has printed, the newest line last. It follows new lines unless somebody reads older ones. */
@@ -16,7 +17,7 @@
     What <code translate="no">console.log</code> prints appears here, only for you.
   </p>
 {:else}
-  <p class="soft">Its prints, only for you. In the file, {numbers.join(', ')}.</p>
+  <p class="soft"><Text value="Its prints, only for you. In the file, {numbers.join(', ')}." /></p>
   <div>
     <ScrollRegion label="Prints">
       <pre class="mono" translate="no">{prints.join('\n')}</pre>

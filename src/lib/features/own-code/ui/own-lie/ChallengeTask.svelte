@@ -1,5 +1,6 @@
 <script lang="ts">
   import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { isJudged, isSolved, type Challenge, type LieGoal } from './challenges.ts';
   import type { LieOutcome } from './outcome.ts';
 
@@ -19,11 +20,11 @@
 {#snippet goal({ text, isMet }: LieGoal, name: string)}
   {@const met = judged && isMet(judged)}
   <li>
-    <strong>{name}:</strong>
-    {text}
+    <strong><Text value="{name}:" /></strong>
+    <Text value={text} />
     {#if judged}
       <strong class={met ? 'tone-ok' : 'tone-unknown'}>
-        <Icon name={met ? 'check' : 'close'} size={14} />{met ? 'Yes' : 'Not yet'}
+        <Icon name={met ? 'check' : 'close'} size={14} /><Text value={met ? 'Yes' : 'Not yet'} />
       </strong>
     {/if}
   </li>
@@ -31,7 +32,7 @@
 
 <div class="stack tight small">
   <p role="status" class:wash-ok={solved}>
-    {#if solved}<strong>Solved.</strong> {lesson}{:else}{task}{/if}
+    {#if solved}<strong>Solved.</strong> <Text value={lesson} />{:else}<Text value={task} />{/if}
   </p>
   <ul aria-label="Goals">
     {#each goals as one (one.text)}{@render goal(one, 'Goal')}{/each}
@@ -39,12 +40,14 @@
   </ul>
   <ol class="soft" aria-label="Hints" aria-live="polite">
     {#each hints.slice(0, hintsShown) as hint, i (i)}
-      <li><strong>{`Hint ${i + 1}.`}</strong> {hint}</li>
+      <li><strong><Text value="Hint {i + 1}." /></strong> <Text value={hint} /></li>
     {/each}
   </ol>
   {#if hintsShown < hints.length && !solved}
     <button class="compact" type="button" onclick={() => hintsShown++}>
-      <Icon name="help" size={16} />{hintsShown === 0 ? 'Show a hint' : 'Another hint'}
+      <Icon name="help" size={16} /><Text
+        value={hintsShown === 0 ? 'Show a hint' : 'Another hint'}
+      />
     </button>
   {/if}
 </div>

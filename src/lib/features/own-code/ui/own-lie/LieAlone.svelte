@@ -50,7 +50,7 @@
             onchange={({ currentTarget }) => (location.hash = lieAddress(currentTarget.value))}
           >
             {#each protocolNames as name (name)}
-              <option value={name}>{protocolNamed(name).title}</option>
+              <option value={name} translate="no">{protocolNamed(name).title}</option>
             {/each}
           </select>
           <div class="row wrap" role="group" aria-label="Who lies">

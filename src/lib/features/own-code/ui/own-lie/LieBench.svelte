@@ -9,6 +9,7 @@
   import Choice from '#ui/base/kit/Choice.svelte';
   import Guarded from '#ui/base/kit/Guarded.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import LieRun from './LieRun.svelte';
   import LieSource from './LieSource.svelte';
   import { lieMarks } from './marks.ts';
@@ -95,7 +96,7 @@
       <div class="row wrap">
         {@render actions?.()}
         <button class:primary={!actions} type="button" onclick={onRun}>
-          <Icon name="play" />{actions ? 'Try it alone' : 'Try it'}
+          <Icon name="play" /><Text value={actions ? 'Try it alone' : 'Try it'} />
         </button>
         {#if trials.progress !== null}<p class="small soft" role="status">Trying…</p>{/if}
         {#if trials.last && !tried && trials.progress === null}
@@ -106,7 +107,9 @@
   </div>
   <section class="result surface" aria-label="Messages">
     <div class="row wrap spread">
-      <h2>{showsRoom ? 'What your replica has sent' : 'Your lie in a simulated run'}</h2>
+      <h2>
+        <Text value={showsRoom ? 'What your replica has sent' : 'Your lie in a simulated run'} />
+      </h2>
       {#if sent}
         <Choice
           label="Messages of"

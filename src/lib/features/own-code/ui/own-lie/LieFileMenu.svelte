@@ -4,6 +4,7 @@
   import { sourceInFile } from '#features/own-code/ui/editor/files.ts';
   import CopyField from '#ui/base/kit/CopyField.svelte';
   import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { lieLink, type SharedLie } from './link.ts';
 
   /** The menu *File* of a lie, with its link. */
@@ -48,6 +49,6 @@
   </Sheet>
 {:else if problem !== ''}
   <Sheet title="The file cannot be opened" onClose={() => (problem = '')}>
-    <p role="alert">{problem} Your text is unchanged.</p>
+    <p role="alert"><Text value="{problem} Your text is unchanged." /></p>
   </Sheet>
 {/if}

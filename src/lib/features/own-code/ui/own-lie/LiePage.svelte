@@ -3,6 +3,7 @@
   import Icon from '#ui/base/kit/Icon.svelte';
   import Header from '#ui/base/site/Header.svelte';
   import Title from '#ui/base/site/Title.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { challenges } from './challenges.ts';
   import LieAlone from './LieAlone.svelte';
   import { firstSubject, lieAddress, lieOpening, type LieOpening } from './link.ts';
@@ -44,14 +45,14 @@
             href={lieAddress(id)}
             aria-current={id === challenge?.id ? 'page' : undefined}
           >
-            {`${i + 1}. ${title}`}
+            <Text value="{i + 1}. {title}" />
             {#if solved.includes(id)}
               <Icon name="check" size={16} /><span class="unseen">(solved)</span>
             {/if}
           </a>
         {/each}
       </nav>
-      <a class="small soft" href="#/code">Or write a Raft</a>
+      <a class="small soft" href="#/code"><Text value="Or write a Raft" /></a>
       {#if !linked}
         <p class="small tone-fail" role="alert">
           The link is damaged or too long. This is your own text.

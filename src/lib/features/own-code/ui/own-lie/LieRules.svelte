@@ -1,5 +1,6 @@
 <script lang="ts">
   import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** What a lie can and cannot do. */
   const { isSigned }: { readonly isSigned: boolean } = $props();
@@ -23,7 +24,7 @@
       <span class={can ? 'tone-ok' : 'tone-fail'}>
         <Icon name={can ? 'check' : 'close'} size={14} />
       </span>
-      {text}
+      <Text value={text} />
     </li>
   {/each}
 </ul>

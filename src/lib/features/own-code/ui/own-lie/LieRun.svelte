@@ -3,6 +3,7 @@
   import Choice from '#ui/base/kit/Choice.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
   import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { setRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import EventList from '#ui/cluster/stage/EventList.svelte';
   import DecisionTable from '#ui/cluster/stage/log/DecisionTable.svelte';
@@ -48,11 +49,11 @@
           <ul class="stack small">
             {#each findings as { tone, title, text, at } (title)}
               <li>
-                <strong class="tone-{tone}">{title}.</strong>
-                {text}
+                <strong class="tone-{tone}"><Text value="{title}." /></strong>
+                <Text value={text} />
                 {#if at !== undefined}
                   <button class="quiet compact at" type="button" onclick={() => show(at)}>
-                    {`Go to ${(at / 1_000).toFixed(1)} s`}
+                    <Text value="Go to {(at / 1_000).toFixed(1)} s" />
                   </button>
                 {/if}
               </li>
@@ -76,7 +77,7 @@
       </button>
       <button class="quiet compact" type="button" onclick={() => lookBack.toggle()}>
         <Icon name={lookBack.isPlaying ? 'pause' : 'play'} size={16} />
-        {lookBack.isPlaying ? 'Pause' : 'Play'}
+        <Text value={lookBack.isPlaying ? 'Pause' : 'Play'} />
       </button>
       <button
         class="quiet compact"
@@ -95,7 +96,7 @@
         value={lookBack.position}
         oninput={({ currentTarget }) => show(currentTarget.valueAsNumber)}
       />
-      <span class="small soft number">{seconds}</span>
+      <span class="small soft number"><Text value={seconds} /></span>
     </div>
   </div>
 {/if}

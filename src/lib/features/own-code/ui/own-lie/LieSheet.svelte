@@ -6,6 +6,7 @@
   import { Draft } from '#features/own-code/ui/editor/draft.svelte.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import type { LiarView } from '#ui/cluster/lies/forensics.ts';
   import { lieTicks } from './clusters.ts';
   import LieBench from './LieBench.svelte';
@@ -61,16 +62,18 @@
         <ol class="wrap" aria-label="The numbers of the replicas">
           {#each cluster.names as name, i (i)}
             <li>
-              <strong>{i + 1}</strong>
-              <span translate="no">{name}</span>{i + 1 === me ? ' (you)' : ''}
+              <strong><Text value={i + 1} /></strong>
+              <span translate="no">{name}</span><Text value={i + 1 === me ? ' (you)' : ''} />
             </li>
           {/each}
         </ol>
         <LieRules isSigned={protocolNamed(cluster.protocol).signed} />
         <p class="soft">
-          {isOn
-            ? 'Your replica runs your lie. An edit counts when you press Start lying again.'
-            : 'After its first changed message, everybody sees that you lie, but not how.'}
+          <Text
+            value={isOn
+              ? 'Your replica runs your lie. An edit counts when you press Start lying again.'
+              : 'After its first changed message, everybody sees that you lie, but not how.'}
+          />
         </p>
       </div>
       {#snippet actions()}
@@ -79,7 +82,7 @@
             <Icon name="mask" />Start lying
           </button>
         {:else}
-          <p class="small tone-unknown" role="status">{liar.refusedBecause}</p>
+          <p class="small tone-unknown" role="status"><Text value={liar.refusedBecause} /></p>
         {/if}
         {#if isOn}<button type="button" onclick={() => onBehave(others)}>Stop it</button>{/if}
       {/snippet}

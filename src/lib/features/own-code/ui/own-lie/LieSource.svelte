@@ -9,6 +9,7 @@
   import Icon from '#ui/base/kit/Icon.svelte';
   import Menu from '#ui/base/kit/Menu.svelte';
   import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { lieExamples } from '#runtime/lie/examples.ts';
   import LieFileMenu from './LieFileMenu.svelte';
   import type { LieCluster } from './outcome.ts';
@@ -41,7 +42,9 @@
     <h2 translate="no">lie.ts</h2>
     <Menu label="Examples" icon="mask">
       {#each lieExamples(protocolNamed(name)) as example (example.title)}
-        <button type="button" onclick={() => begin(example.source)}>{example.title}</button>
+        <button type="button" onclick={() => begin(example.source)}>
+          <Text value={example.title} />
+        </button>
       {/each}
     </Menu>
     <button class="tool" type="button" onclick={() => (showsTypes = true)}>

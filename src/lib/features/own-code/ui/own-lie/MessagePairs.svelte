@@ -2,6 +2,7 @@
   import { list } from '#protocols/shared/contract/words.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import MessageFields from './MessageFields.svelte';
   import type { LieSample, SamplesOfType } from './outcome.ts';
 
@@ -47,7 +48,7 @@
           onclick={() => show(type, 0)}
         >
           <span translate="no">{type}</span>
-          {#if changed > 0}<span class="tone-fail">{changed} changed</span>{/if}
+          {#if changed > 0}<span class="tone-fail"><Text value="{changed} changed" /></span>{/if}
         </button>
       {/each}
     </div>
@@ -57,15 +58,20 @@
           <tr class="soft">
             <th scope="col"><span class="unseen">Receivers</span></th>
             <th scope="col">An honest replica sends</th>
-            <th scope="col"><span translate="no">{nameOf(sample.from)}</span> sends</th>
+            <th scope="col">
+              <span translate="no">{nameOf(sample.from)}</span>
+              <Text value="sends" />
+            </th>
           </tr>
         </thead>
         <tbody>
           {#each sample.rows as { to, honest, sent, lines, prints }, i (i)}
             <tr>
               <th scope="row">
-                To <span translate="no">{list(to.map(nameOf))}</span>
-                {#if lines.length > 0}<span class="line soft">line {lines.at(-1)}</span>{/if}
+                <Text value="To" /> <span translate="no">{list(to.map(nameOf))}</span>
+                {#if lines.length > 0}<span class="line soft">
+                    <Text value="line {lines.at(-1)}" />
+                  </span>{/if}
               </th>
               <td><MessageFields card={honest} /></td>
               <td>
@@ -76,7 +82,9 @@
                     <p class="nothing tone-fail">Nothing</p>
                   {/each}
                   {#each prints as { text }, j (j)}
-                    <p class="print">Printed: <span class="mono" translate="no">{text}</span></p>
+                    <p class="print">
+                      <Text value="Printed:" /> <span class="mono" translate="no">{text}</span>
+                    </p>
                   {/each}
                 </div>
               </td>
@@ -98,9 +106,11 @@
         </button>
       {/each}
       <p role="status">
-        {`Example ${index + 1} of ${samples.length}`}{sample.at === null
-          ? ''
-          : `, at ${(sample.at / 1_000).toFixed(1)} s`}
+        <Text
+          value="Example {index + 1} of {samples.length}{sample.at === null
+            ? ''
+            : `, at ${(sample.at / 1_000).toFixed(1)} s`}"
+        />
       </p>
     </div>
   </div>

@@ -17,6 +17,7 @@
   import Choice from '#ui/base/kit/Choice.svelte';
   import Fold from '#ui/base/kit/Fold.svelte';
   import Page from '#ui/base/site/Page.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import SideBySideTable from './SideBySideTable.svelte';
   import SingleDecisions from './SingleDecisions.svelte';
 
@@ -94,25 +95,32 @@
         {@const disabled = checked && protocols.length === 1}
         <label>
           <input type="checkbox" {checked} {disabled} onchange={() => turn(name)} />
-          {protocolNamed(name).title}
+          <Text value={protocolNamed(name).title} />
         </label>
       {/each}
     </div>
   </Fold>
   <p class="script">
-    A client writes ten commands a second to {nodes} replicas. <strong>{fault.text}</strong> Every
-    message takes 0.1 s: one delay. Timeouts may be random, so each protocol plays this {seeds.length}
-    times in the simulator. Press a figure to see its run.
+    <Text value="A client writes ten commands a second to {nodes} replicas." />
+    <strong><Text value={fault.text} /></strong>
+    <Text
+      value="Every message takes 0.1 s: one delay. Timeouts may be random, so each protocol plays
+        this {seeds.length} times in the simulator. Press a figure to see its run."
+    />
     {#each fault.does === 'slow' ? [] : leaderless as { title } (title)}
-      {title} has no leader: where the script needs one, it takes the first replica.
+      <Text
+        value="{title} has no leader: where the script needs one, it takes the first replica."
+      />
     {/each}
   </p>
   <SideBySideTable {titles} rows={rowTitles} {columns} />
   <p class="small soft" role="status">
-    {#if hasFailed}The protocols could not be loaded.
-    {:else if columns.length < titles.length}Simulating {titles[columns.length]}…
-    {:else}All figures were measured just now. They describe Synod’s implementations. A replica
-      waits 1.5 s for its leader, or up to 3 s if its protocol draws that time at random.{/if}
+    {#if hasFailed}<Text value="The protocols could not be loaded." />
+    {:else if columns.length < titles.length}<Text value="Simulating {titles[columns.length]}…" />
+    {:else}<Text
+        value="All figures were measured just now. They describe Synod’s implementations. A replica
+        waits 1.5 s for its leader, or up to 3 s if its protocol draws that time at random."
+      />{/if}
   </p>
   <Fold title="Protocols without clients" chosen="single decisions.">
     <SingleDecisions {nodes} />

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import type { ComparisonCell, rowTitles } from './side-by-side.ts';
 
   /** One column for each protocol; the last ones may not be measured yet. On a phone, a row becomes a list. */
@@ -14,29 +15,37 @@
   <thead>
     <tr>
       <th scope="col"><span class="unseen">Figure</span></th>
-      {#each titles as title (title)}<th scope="col">{title}</th>{/each}
+      {#each titles as title (title)}<th scope="col"><Text value={title} /></th>{/each}
     </tr>
   </thead>
   <tbody>
     {#each rows as { title, about }, row (title)}
       {@const most = Math.max(1, ...columns.map((cells) => cells[row]?.amount ?? 0))}
       <tr>
-        <th scope="row">{title} <span class="about small soft">{about}</span></th>
+        <th scope="row">
+          <Text value={title} /> <span class="about small soft"><Text value={about} /></span>
+        </th>
         {#each titles as protocol, column (protocol)}
           {@const cell = columns[column]?.[row]}
           <td>
-            <span class="protocol">{protocol}</span>
+            <span class="protocol"><Text value={protocol} /></span>
             {#if cell}
               <div>
-                <a class="figure number tone-{cell.tone}" href={cell.href}>{cell.text}</a>
+                <a class="figure number tone-{cell.tone}" href={cell.href}>
+                  <Text value={cell.text} />
+                </a>
                 {#if cell.amount}<div
                     class="bar"
                     style:width="{(100 * cell.amount) / most}%"
                   ></div>{/if}
                 {#if cell.all}<p class="runs small soft">
-                    {#each cell.all as { href, text }, i (i)}<a {href}>{text}</a>{/each}
+                    {#each cell.all as { href, text }, i (i)}<a {href}>
+                        <Text value={text} />
+                      </a>{/each}
                   </p>{/if}
-                {#each cell.parts ?? [] as part (part)}<p class="small soft">{part}</p>{/each}
+                {#each cell.parts ?? [] as part (part)}<p class="small soft">
+                    <Text value={part} />
+                  </p>{/each}
               </div>
             {:else}<span class="soft">…</span>{/if}
           </td>

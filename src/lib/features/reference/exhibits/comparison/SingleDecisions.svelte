@@ -1,5 +1,6 @@
 <script lang="ts">
   import { protocolNamed } from '#protocols/registry.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import { deciders, decisionColumn, decisionRows } from './single-decisions.ts';
   import SideBySideTable from './SideBySideTable.svelte';
 
@@ -10,8 +11,11 @@
 </script>
 
 <p>
-  These take no commands. Each decides one value with {nodes} replicas. Where all give an input, the inputs
-  alternate. The generals wait for the end of their rounds, however fast the messages are.
+  <Text
+    value="These take no commands. Each decides one value with {nodes} replicas. Where all give an
+    input, the inputs alternate. The generals wait for the end of their rounds, however fast the
+    messages are."
+  />
 </p>
 {#await harnesses then all}
   <SideBySideTable

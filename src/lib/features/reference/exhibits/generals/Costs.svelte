@@ -1,5 +1,6 @@
 <script lang="ts">
   import { list } from '#protocols/shared/contract/words.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import { costOf, generalNames } from './exhibit.ts';
   import Paths from '#ui/cluster/protocols/generals/Paths.svelte';
 
@@ -24,10 +25,11 @@
         onclick={() => (chosen = cost)}
       >
         <span class="small">
-          {cost.liars.length}
-          {cost.liars.length > 1 ? 'liars' : 'liar'} of {cost.n}
+          <Text
+            value="{cost.liars.length} {cost.liars.length > 1 ? 'liars' : 'liar'} of {cost.n}"
+          />
         </span>
-        <strong class="number">{cost.messages.toLocaleString('en')}</strong>
+        <strong class="number"><Text value={cost.messages.toLocaleString('en')} /></strong>
         <span class="small">messages</span>
       </button>
     {/each}
@@ -35,18 +37,22 @@
   {#if chosen}
     {@const { heard, liars, decision } = chosen}
     <p role="status">
-      Ana orders the attack, and {list(liars)} always {liars.length > 1 ? 'say' : 'says'} retreat. You
-      get {heard.length} of the messages, take majorities of majorities, and <b>{decision}</b>.
+      <Text
+        value="Ana orders the attack, and {list(liars)} always {liars.length > 1 ? 'say' : 'says'}
+        retreat. You get {heard.length} of the messages, take majorities of majorities, and"
+      /> <b><Text value={decision} /></b>.
     </p>
     <dl>
       {#each rounds.slice(0, liars.length + 1) as title, i (title)}
-        <dt class="small soft">{title}</dt>
+        <dt class="small soft"><Text value={title} /></dt>
         <dd>
           <Paths heard={heard.filter(({ path }) => path.length === i + 1)} names={generalNames} />
         </dd>
       {/each}
     </dl>
-    <p class="small soft">A square for each message to you. Filled: attack. Hollow: retreat.</p>
+    <p class="small soft">
+      <Text value="A square for each message to you. Filled: attack. Hollow: retreat." />
+    </p>
   {/if}
 </section>
 

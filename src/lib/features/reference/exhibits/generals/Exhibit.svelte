@@ -3,6 +3,7 @@
   import Hearsay from '#ui/cluster/protocols/generals/Hearsay.svelte';
   import Choice from '#ui/base/kit/Choice.svelte';
   import Page from '#ui/base/site/Page.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import Costs from './Costs.svelte';
   import Rules from './Rules.svelte';
   import Worlds from './Worlds.svelte';
@@ -44,7 +45,7 @@
 >
   <div class="stage">
     <section class="question" aria-label="Your answer">
-      <p>You are <strong>Eva</strong>. You hear:</p>
+      <p>You are <strong><Text value="Eva" /></strong>. You hear:</p>
       <Hearsay {heard} names={generalNames} isSigned={false} />
       <h2>What do you do?</h2>
       {#each answers as [value, title, why] (value)}
@@ -54,8 +55,8 @@
           aria-pressed={answer === value}
           onclick={() => ([answer, chosen] = [value, 0])}
         >
-          <strong>{title}.</strong>
-          {why}
+          <strong><Text value="{title}." /></strong>
+          <Text value={why} />
         </button>
       {/each}
     </section>
@@ -70,11 +71,15 @@
           onChoose={(index) => (chosen = index)}
         />
         <Worlds {worlds} isSigned={setup === 'signed'} />
-        <p class="moral" role="status">{moral}</p>
+        <p class="moral" role="status"><Text value={moral} /></p>
         {#if chosen < setups.length - 1}
           <p>
             <button type="button" onclick={() => chosen++}>
-              {chosen === 0 ? 'A way out: a fourth general' : 'Another way out: a signature'}
+              <Text
+                value={chosen === 0
+                  ? 'A way out: a fourth general'
+                  : 'Another way out: a signature'}
+              />
             </button>
           </p>
         {/if}

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import { allRules, caseWords, type TriedRule } from './exhibit.ts';
 
   /** All rules that a lieutenant of three generals could follow, and how each fails. */
@@ -14,25 +15,27 @@
   </p>
   <p>
     <button type="button" onclick={() => (rules = rules.length === 0 ? allRules() : [])}>
-      {rules.length === 0 ? 'Try all 16 rules' : 'Hide the rules'}
+      <Text value={rules.length === 0 ? 'Try all 16 rules' : 'Hide the rules'} />
     </button>
-    <strong role="status">{rules.length > 0 ? `${failed} of ${rules.length} fail.` : ''}</strong>
+    <strong role="status">
+      <Text value={rules.length > 0 ? `${failed} of ${rules.length} fail.` : ''} />
+    </strong>
   </p>
   {#if rules.length > 0}
     <table class="small ruled">
       <thead>
         {#each ['Ana says', 'Ben reports'] as who, k (who)}
           <tr>
-            <th scope="row">{who}</th>
-            {#each caseWords as words, i (i)}<th scope="col">{words[k]}</th>{/each}
+            <th scope="row"><Text value={who} /></th>
+            {#each caseWords as words, i (i)}<th scope="col"><Text value={words[k]} /></th>{/each}
           </tr>
         {/each}
       </thead>
       <tbody>
         {#each rules as { does, how }, i (i)}
           <tr>
-            <th class="tone-fail how" scope="row">✗ {how}</th>
-            {#each does as word, k (k)}<td class={word}>{word}</td>{/each}
+            <th class="tone-fail how" scope="row"><Text value="✗ {how}" /></th>
+            {#each does as word, k (k)}<td class={word}><Text value={word} /></td>{/each}
           </tr>
         {/each}
       </tbody>

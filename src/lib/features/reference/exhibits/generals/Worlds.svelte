@@ -3,6 +3,7 @@
   import { generalNames, type GeneralsCase } from './exhibit.ts';
   import Hearsay from '#ui/cluster/protocols/generals/Hearsay.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** Two worlds side by side, and one wall through both: the visitor sees only what is below it. */
   const { worlds, isSigned }: { worlds: readonly GeneralsCase[]; isSigned: boolean } = $props();
@@ -10,18 +11,18 @@
 </script>
 
 {#snippet general(name: string, liar: string)}
-  <span class="general" class:liar={name === liar}>{name}</span>
+  <span class="general" class:liar={name === liar}><Text value={name} /></span>
 {/snippet}
 
 <div class="worlds">
   {#each worlds as { liar, hidden, seen, isRight, outcome, why }, i (liar)}
     <section aria-label="If {liar} lies" style:grid-column={i + 1}>
       <div class="hidden stack">
-        <h3>If {liar} lies</h3>
+        <h3><Text value="If {liar} lies" /></h3>
         {#each hidden as { to, order } (to)}
           <p class="told">
             {@render general('Ana', liar)}
-            <span class="arrow"><span class="unseen">says</span><b>{order}</b></span>
+            <span class="arrow"><span class="unseen">says</span><b><Text value={order} /></b></span>
             <span class="unseen">to</span>
             {@render general(to, liar)}
           </p>
@@ -30,16 +31,16 @@
       <div class="seen"><Hearsay heard={seen} names={generalNames} {isSigned} /></div>
       <p class="outcome">
         <strong class="tone-{isRight ? 'ok' : 'fail'}">
-          <Icon name={isRight ? 'check' : 'close'} />{isRight ? 'Right' : 'Wrong'}
+          <Icon name={isRight ? 'check' : 'close'} /><Text value={isRight ? 'Right' : 'Wrong'} />
         </strong>
-        <strong>{outcome}</strong>
-        <span class="small soft">{why}</span>
+        <strong><Text value={outcome} /></strong>
+        <span class="small soft"><Text value={why} /></span>
       </p>
     </section>
   {/each}
   <p class="wall small">
     <span>↑ You cannot see this</span>
-    <strong>↓ You see {lookAlike ? 'the same in both' : 'a difference'}</strong>
+    <strong><Text value="↓ You see {lookAlike ? 'the same in both' : 'a difference'}" /></strong>
   </p>
 </div>
 

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import Dish from '#ui/cluster/protocols/benor/Dish.svelte';
   import { possibleMoves, endingsOf, playerNames, type Game, type GameMove } from './game.ts';
   import { deedOf, reasonOf } from './words.ts';
@@ -18,10 +19,10 @@
   {#each possibleMoves(game) as move, i (i)}
     <button type="button" onclick={() => onChoose(move)}>
       <span class="who row">
-        <Dish value={move.heard} />{playerNames[move.from]}: {wordOf(move.heard)}
+        <Dish value={move.heard} /><Text value="{playerNames[move.from]}: {wordOf(move.heard)}" />
       </span>
-      <strong>{playerNames[move.to]} {deedOf(move)}.</strong>
-      <span class="why small soft">{reasonOf(move)}</span>
+      <strong><Text value="{playerNames[move.to]} {deedOf(move)}." /></strong>
+      <span class="why small soft"><Text value={reasonOf(move)} /></span>
       <Lamps endings={endingsOf(game, move)} size={28} />
     </button>
   {/each}

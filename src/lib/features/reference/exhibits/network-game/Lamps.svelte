@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Bit } from '#protocols/shared/contract/instances.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import { wordOf } from '#ui/cluster/protocols/benor/room.ts';
 
   /** One lamp for each value: it is on while the game can still end in that value. */
@@ -24,8 +25,8 @@
         />
       </svg>
       <span>
-        <span class="can soft">{isOn ? 'can end in' : 'cannot end in'}</span>
-        <strong>{wordOf(value)}</strong>
+        <span class="can soft"><Text value={isOn ? 'can end in' : 'cannot end in'} /></span>
+        <strong><Text value={wordOf(value)} /></strong>
       </span>
     </span>
   {/each}

@@ -15,6 +15,7 @@
   import { sentenceOf, verdictOf } from './words.ts';
   import Choice from '#ui/base/kit/Choice.svelte';
   import Page from '#ui/base/site/Page.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import Choices from './Choices.svelte';
   import Lamps from './Lamps.svelte';
   import Score from './Score.svelte';
@@ -60,9 +61,11 @@
 <Page title="You are the network" section="learn">
   <div class="top row wrap spread">
     <p>
-      Keep three replicas from agreeing on tea or soup. Each reports what it wants. Two equal
-      reports make a proposal, and two equal proposals a decision. One replica may be down, so each
-      waits for only one other. You choose which.
+      <Text
+        value="Keep three replicas from agreeing on tea or soup. Each reports what it wants. Two
+        equal reports make a proposal, and two equal proposals a decision. One replica may be down,
+        so each waits for only one other. You choose which."
+      />
     </p>
     <Choice
       label="Coin"
@@ -74,15 +77,20 @@
   <div class="game stack">
     <section class="goal row wrap spread surface" aria-label="How it stands" aria-live="polite">
       <div>
-        <strong class="title">{verdict.title}</strong>
-        <p class="small">{verdict.text}</p>
+        <strong class="title"><Text value={verdict.title} /></strong>
+        <p class="small"><Text value={verdict.text} /></p>
       </div>
       <Lamps endings={endingsOf(game)} size={44} />
     </section>
     <section class="picture surface" aria-label="The replicas"><Triangle {game} /></section>
     <section class="surface" aria-label="Your move">
       {#if next}
-        <h2>Phase {game.phases.length}: whose {next.step} reaches {playerNames[next.to]} first?</h2>
+        <h2>
+          <Text
+            value="Phase {game.phases.length}: whose {next.step} reaches {playerNames[next.to]}
+            first?"
+          />
+        </h2>
         <Choices {game} onChoose={(move) => advance(play(game, move, flip))} />
       {/if}
       <div class="more row wrap">
@@ -112,18 +120,19 @@
     <section class="told surface" aria-label="What happened">
       <h2>What happened</h2>
       <ol class="small" aria-live="polite">
-        {#each told as sentence, i (i)}<li>{sentence}</li>{:else}<li>
-            Ana and Ben want tea, and Eva wants soup.
+        {#each told as sentence, i (i)}<li><Text value={sentence} /></li>{:else}<li>
+            <Text value="Ana and Ben want tea, and Eva wants soup." />
           </li>{/each}
       </ol>
     </section>
     <section class="surface" aria-label="Score"><Score {game} {scores} /></section>
   </div>
   <p class="small soft after">
-    Fischer, Lynch and Paterson proved in 1985 that the network can do this to every deterministic
-    protocol that tolerates a crash. The game runs the rules of Ben-Or’s protocol, and the lamps
-    come from trying every order of messages. Next: <a href="#/lessons/toss-for-it">the lesson</a>,
-    or
+    <Text
+      value="Fischer, Lynch and Paterson proved in 1985 that the network can do this to every
+      deterministic protocol that tolerates a crash. The game runs the rules of Ben-Or’s protocol,
+      and the lamps come from trying every order of messages. Next:"
+    /> <a href="#/lessons/toss-for-it">the lesson</a>, or
     <a href="#/alone/benor">a whole cluster</a>.
   </p>
 </Page>

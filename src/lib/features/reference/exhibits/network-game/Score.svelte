@@ -4,6 +4,7 @@
   import { meanPhase, openAfter } from './words.ts';
   import { wordOf } from '#ui/cluster/protocols/benor/room.ts';
   import { eraColour } from '#ui/base/kit/colours.ts';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** The phases of this game. With the coin on, also the player's scores beside what chance allows. */
   interface Props {
@@ -29,10 +30,10 @@
     {@const isLoop = lasso && (i === lasso.stem || i === lasso.stem + lasso.loop)}
     <li class:loop={isLoop}>
       <span class="phase small" style:background={eraColour(i + 1, 1)}>
-        {i + 1}{isLoop && i > lasso.stem ? ` = ${lasso.stem + 1}` : ''}
+        <Text value="{i + 1}{isLoop && i > lasso.stem ? ` = ${lasso.stem + 1}` : ''}" />
       </span>
       {#each values as value, place (place)}<Dish {value} />{/each}
-      <span class="unseen">{values.map(wordOf).join(', ')}</span>
+      <span class="unseen"><Text value={values.map(wordOf).join(', ')} /></span>
     </li>
   {/each}
 </ol>
@@ -40,29 +41,34 @@
 {#if game.coin === 'on'}
   <h2>Of 100 games, how many are open after phase k?</h2>
   <p class="small">
-    If everybody always hears the other side: 100 · (3/4)<sup>k−1</sup> (left bars). The decision
-    then comes in phase 1&nbsp;+&nbsp;2<sup>n−1</sup>&nbsp;=&nbsp;{meanPhase} on average. Other tricks
-    last longer, but none for ever.
+    <Text value="If everybody always hears the other side: 100 · (3/4)" /><sup>k−1</sup>
+    <Text value="(left bars). The decision then comes in phase 1&nbsp;+&nbsp;2" /><sup>
+      n−1
+    </sup><Text
+      value="&nbsp;=&nbsp;{meanPhase} on average. Other tricks last longer, but none for ever."
+    />
     {#if scores.length > 0}
       <strong>
-        Your {scores.length === 1 ? 'game' : `${scores.length} games`} (right bars): phase
-        {mean.toFixed(scores.length === 1 ? 0 : 1)}{scores.length === 1 ? '' : ' on average'}.
+        <Text
+          value="Your {scores.length === 1 ? 'game' : `${scores.length} games`} (right bars): phase
+          {mean.toFixed(scores.length === 1 ? 0 : 1)}{scores.length === 1 ? '' : ' on average'}."
+        />
       </strong>
     {/if}
   </p>
   <ol class="bars small number">
     {#each bars as { phase, expected, played } (phase)}
       <li>
-        <span class="unseen">After phase {phase}, by chance:</span>
-        <span class="soft">{expected}</span>
+        <span class="unseen"><Text value="After phase {phase}, by chance:" /></span>
+        <span class="soft"><Text value={expected} /></span>
         <span class="pair">
           <span style:height="{expected}%"></span>
           {#if scores.length > 0}
             <span class="played" style:height="{played}%"></span>
-            <span class="unseen">Your games: {played}</span>
+            <span class="unseen"><Text value="Your games: {played}" /></span>
           {/if}
         </span>
-        <span aria-hidden="true">{phase}</span>
+        <span aria-hidden="true"><Text value={phase} /></span>
       </li>
     {/each}
   </ol>

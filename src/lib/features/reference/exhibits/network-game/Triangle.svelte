@@ -4,6 +4,7 @@
   import { deedOf } from './words.ts';
   import { wordOf } from '#ui/cluster/protocols/benor/room.ts';
   import { eraColour } from '#ui/base/kit/colours.ts';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** The three replicas, and the two votes that race to one of them. The choices say the same in words. */
   const { game }: { readonly game: Game } = $props();
@@ -61,7 +62,7 @@
       </g>
       <text y={top} translate="no">{playerNames[i]}</text>
       <foreignObject x="-62" y={top + 2} width="124" height="18">
-        <p class="deed ellipsis">{last ? deedOf(last) : ''}</p>
+        <p class="deed ellipsis"><Text value={last ? deedOf(last) : ''} /></p>
       </foreignObject>
     </g>
   {/each}

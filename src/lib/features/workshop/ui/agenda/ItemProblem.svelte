@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import type { AgendaItem } from '#features/workshop/lessons/agenda.ts';
   import { unknownIn } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
 
@@ -7,7 +8,9 @@
 </script>
 
 {#await unknownIn(item) then unknown}
-  {#if unknown !== ''}<p class="small tone-fail">{unknown} The other items work.</p>{/if}
+  {#if unknown !== ''}<p class="small tone-fail">
+      <Text value="{unknown} The other items work." />
+    </p>{/if}
 {:catch}
   <p class="small tone-unknown">The scenario did not load.</p>
 {/await}

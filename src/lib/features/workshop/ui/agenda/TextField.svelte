@@ -1,4 +1,6 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
+
   /** A text in any language. Near its limit, the field says so. */
   interface Props {
     readonly label: string;
@@ -22,14 +24,14 @@
 </script>
 
 <div class="stack tight">
-  <label for={id}>{label}</label>
+  <label for={id}><Text value={label} /></label>
   {#if rows}<textarea {...field} {rows}></textarea>{:else}<input
       {...field}
       autocomplete="off"
     />{/if}
   {#if value.length >= lengthMax}
     <p class="small tone-unknown" role="alert">
-      {`This field is full: it takes ${lengthMax} characters.`}
+      <Text value="This field is full: it takes {lengthMax} characters." />
     </p>
   {/if}
 </div>

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { HallCluster } from '#runtime/hall/messages.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import Scene from '#ui/cluster/scene/Scene.svelte';
 
   /** A cluster outside lessons, as the lecturer's tab sees it: its seats and its newest entries, or its printer. */
@@ -28,7 +29,9 @@
         {#each entries as [key, value], i (i)}
           <li class="mono" translate="no"><bdi>{key}</bdi> = <bdi>{value}</bdi></li>
         {:else}<li class="soft">Nothing yet.</li>{/each}
-        {#if total > entries.length}<li class="soft">And {total - entries.length} more.</li>{/if}
+        {#if total > entries.length}<li class="soft">
+            <Text value="And {total - entries.length} more." />
+          </li>{/if}
       </ul>
     </section>
   {/if}

@@ -15,6 +15,7 @@
   import Title from '#ui/base/site/Title.svelte';
   import Slide from '#ui/cluster/stage/Slide.svelte';
   import { addVerbatimName } from '#ui/base/translation/verbatim.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import HallCluster from './HallCluster.svelte';
   import HallWelcome from './HallWelcome.svelte';
   import HallWriting from './HallWriting.svelte';
@@ -87,9 +88,9 @@
 {#snippet notes()}
   <div role="status">
     {#if isTroubled && hasLasted}
-      <p class="note row wash-unknown"><Icon name="warning" />{trouble}</p>
+      <p class="note row wash-unknown"><Icon name="warning" /><Text value={trouble} /></p>
     {:else if isHandRaised && (lesson || summary || cluster)}
-      <p class="note small soft">{handWords.raised}</p>
+      <p class="note small soft"><Text value={handWords.raised} /></p>
     {/if}
   </div>
 {/snippet}
@@ -101,7 +102,7 @@
     title={handWords.lowered}
     onclick={() => guest.raiseHand(!isHandRaised)}
   >
-    <Icon name="hand" />{isHandRaised ? 'Lower my hand' : 'Raise my hand'}
+    <Icon name="hand" /><Text value={isHandRaised ? 'Lower my hand' : 'Raise my hand'} />
   </button>
 {/snippet}
 
@@ -113,7 +114,7 @@
     </button>
     <button class="quiet leave" type="button" onclick={onLeave}>Leave</button>
   {:else if lesson || cluster}
-    <p class="soft">Room <span class="mono" translate="no">{code}</span></p>
+    <p class="soft"><Text value="Room" /> <span class="mono" translate="no">{code}</span></p>
   {/if}
 {/snippet}
 
@@ -144,19 +145,19 @@
   <Slide {isWall} {notes} {foot}>
     {#snippet head()}
       <div>
-        <h1>{roomName(code, hostName)}</h1>
-        {#if cluster}<p class="soft small number">{peopleWords(now.people)}</p>{/if}
+        <h1><Text value={roomName(code, hostName)} /></h1>
+        {#if cluster}<p class="soft small number"><Text value={peopleWords(now.people)} /></p>{/if}
       </div>
     {/snippet}
     {#if cluster}<HallCluster {cluster} {isWall} />{:else}<HallWelcome {now} />{/if}
     {#snippet caption()}
       {#if isWall}
-        <p>The cluster runs <span translate="no">{cluster?.protocol}</span>.</p>
+        <p><Text value="The cluster runs" /> <span translate="no">{cluster?.protocol}</span>.</p>
       {:else if cluster}
         <HallWriting {now} onWrite={(put) => guest.write(put)} />
       {:else}
         <div class="hand stack">
-          <p role="status">{isHandRaised ? handWords.raised : handWords.lowered}</p>
+          <p role="status"><Text value={isHandRaised ? handWords.raised : handWords.lowered} /></p>
           {@render hand()}
         </div>
       {/if}
@@ -166,8 +167,13 @@
 
 {#if isMoreOpen}
   <Sheet title="You are in the hall" onClose={() => (isMoreOpen = false)}>
-    <p>{peopleWords(now.people)} Here you answer the questions, and see what the cluster does.</p>
-    <p>{handWords.lowered}</p>
+    <p>
+      <Text
+        value="{peopleWords(now.people)} Here you answer the questions, and see what the cluster
+        does."
+      />
+    </p>
+    <p><Text value={handWords.lowered} /></p>
     {#if lesson || summary}
       <h3>Write to the cluster</h3>
       <HallWriting {now} onWrite={(put) => guest.write(put)} />

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { HallGuestState } from '#runtime/hall/guest.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import { peopleWords } from './words.ts';
 
   /** Before the start: that this guest is in, and how many are here. */
@@ -10,8 +11,8 @@
   {#if now.name === ''}
     <h2>Entering the hall…</h2>
   {:else}
-    <h2><bdi translate="no">{now.name}</bdi>, you are in.</h2>
-    <p class="number">{peopleWords(now.people)}</p>
+    <h2><bdi translate="no">{now.name}</bdi><Text value=", you are in." /></h2>
+    <p class="number"><Text value={peopleWords(now.people)} /></p>
     <p class="soft">Keep this page open. The questions appear here.</p>
   {/if}
 </div>

@@ -2,6 +2,7 @@
   import type { HallGuestState } from '#runtime/hall/guest.ts';
   import { hallLimits, type HallPut } from '#runtime/hall/messages.ts';
   import { writeLimits } from '#runtime/hall/writes.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import { closedWords, writeWords } from './words.ts';
 
   /** A guest's writes to the cluster: the form, the quota, and the real answers. */
@@ -63,17 +64,22 @@
     </button>
   </form>
   <p id="{id}-quota" class="small soft number">
-    {#if writing !== 'open'}{closedWords[writing]}
-    {:else if seconds > 0}You can write again in {seconds} s.
-    {:else}You can write once in {writeLimits.pauseMsMin / 1_000} s, and less often when many write.{/if}
+    {#if writing !== 'open'}<Text value={closedWords[writing]} />
+    {:else if seconds > 0}<Text value="You can write again in {seconds} s." />
+    {:else}<Text
+        value="You can write once in {writeLimits.pauseMsMin / 1_000} s, and less often when many
+        write."
+      />{/if}
   </p>
   <div role="status">
-    {#if problem}<p class="small tone-fail">{problem}</p>{/if}
+    {#if problem}<p class="small tone-fail"><Text value={problem} /></p>{/if}
     <ol aria-label="Your writes">
       {#each writes.slice(0, 2) as write (write.id)}
         <li class="small">
           <span class="mono" translate="no"><bdi>{write.key}</bdi> = <bdi>{write.value}</bdi></span>
-          <span class:tone-fail={write.lossId !== undefined}>{writeWords(write, cluster)}</span>
+          <span class:tone-fail={write.lossId !== undefined}>
+            <Text value={writeWords(write, cluster)} />
+          </span>
         </li>
       {/each}
     </ol>

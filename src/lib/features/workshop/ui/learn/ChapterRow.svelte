@@ -3,6 +3,7 @@
   import type { Lesson } from '#features/workshop/lessons/lesson.ts';
   import { hasCards, isForRooms } from '#features/workshop/lessons/run.ts';
   import ClusterSketch from '#ui/base/kit/ClusterSketch.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import ChapterScenarios from './ChapterScenarios.svelte';
   import { topics, type Chapter } from './contents.ts';
   import type { Progress } from './progress.ts';
@@ -31,16 +32,19 @@
 </script>
 
 <li class="chapter">
-  <h3><span class="soft number">{number || ''}</span> <span>{title}</span></h3>
+  <h3>
+    <span class="soft number"><Text value={number || ''} /></span>
+    <span><Text value={title} /></span>
+  </h3>
   <ul class="tiles">
     {#each lessons as lesson (lesson.id)}
       <li>
         <a href={lessonAddress(lesson)} aria-current={lesson === next ? 'step' : undefined}>
           <Tick standing={standingOf(lesson, progress)} />
           <span class="words">
-            <strong>{lesson.title}</strong>
-            {#if topics[lesson.id]}<span>{topics[lesson.id]}</span>{/if}
-            <span class="soft">{remarkOn(lesson)}</span>
+            <strong><Text value={lesson.title} /></strong>
+            {#if topics[lesson.id]}<span><Text value={topics[lesson.id]} /></span>{/if}
+            <span class="soft"><Text value={remarkOn(lesson)} /></span>
           </span>
         </a>
       </li>
@@ -50,9 +54,9 @@
         <a href={feature.href}>
           <ClusterSketch sketch={feature.sketch} size={44} />
           <span class="words">
-            <strong>{feature.title}</strong>
-            {#if feature.topic}<span>{feature.topic}</span>{/if}
-            <span class="soft">{feature.kind}</span>
+            <strong><Text value={feature.title} /></strong>
+            {#if feature.topic}<span><Text value={feature.topic} /></span>{/if}
+            <span class="soft"><Text value={feature.kind} /></span>
           </span>
         </a>
       </li>
@@ -60,7 +64,9 @@
   </ul>
   {#each lessons.filter(hasCards) as lesson (lesson.id)}
     <p class="secret small soft">
-      {`“${lesson.title}” gives people secret roles. Alone, you only guess who has which.`}
+      <Text
+        value="“{lesson.title}” gives people secret roles. Alone, you only guess who has which."
+      />
       <a href="#/rooms">Start a room</a>
     </p>
   {/each}

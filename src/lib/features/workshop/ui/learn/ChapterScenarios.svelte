@@ -2,6 +2,7 @@
   import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
   import { scenarioLinks } from '#ui/screens/alone/scenarios.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** A button that lists the scenarios of `protocols`. Their code is large, so it loads only then. */
   const { protocols, chapter }: { protocols: readonly ProtocolName[]; chapter: string } = $props();
@@ -19,7 +20,7 @@
   aria-expanded={isOpen}
   onclick={() => (isOpen = !isOpen)}
 >
-  <span>Scenarios<span class="unseen">&nbsp;of the chapter {chapter}</span></span>
+  <span>Scenarios<span class="unseen"><Text value="&nbsp;of the chapter {chapter}" /></span></span>
   <span class="turn" class:open={isOpen}><Icon name="down" size={14} /></span>
 </button>
 {#if isOpen}
@@ -28,7 +29,11 @@
   {:then links}
     <ul>
       {#each links as { href, title } (href)}
-        <li><a class="row" {href}><Icon name="play" size={14} /><span>{title}</span></a></li>
+        <li>
+          <a class="row" {href}>
+            <Icon name="play" size={14} /><span><Text value={title} /></span>
+          </a>
+        </li>
       {:else}
         <li>This chapter has no scenario yet.</li>
       {/each}

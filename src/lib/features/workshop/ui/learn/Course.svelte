@@ -2,6 +2,7 @@
   import { isOnShortPath } from './course.ts';
   import { lessons } from '#features/workshop/lessons/content/index.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import ChapterRow from './ChapterRow.svelte';
   import { courseParts, practiceStarts } from './contents.ts';
   import { readProgress } from './progress.ts';
@@ -19,12 +20,12 @@
 <div class="standing row wrap spread">
   <p class="row wrap">
     <progress value={done} max={lessons.length} aria-hidden="true"></progress>
-    <strong>{`${done} of ${lessons.length} lessons done`}</strong>
+    <strong><Text value="{done} of {lessons.length} lessons done" /></strong>
     <span class="small soft">Kept in this browser</span>
   </p>
   {#if next && !isOnShortPath(next)}
     <a class="button primary" href={lessonAddress(next)}>
-      <span>{`Continue: ${next.title}`}</span><Icon name="right" size={16} />
+      <span><Text value="Continue: {next.title}" /></span><Icon name="right" size={16} />
     </a>
   {/if}
 </div>
@@ -33,17 +34,21 @@
 
 <p class="offer surface row wrap spread">
   <span>
-    <strong>For programmers:</strong> write your own Raft in five stages, and see what breaks it.
+    <strong>For programmers:</strong>
+    <Text value="write your own Raft in five stages, and see what breaks it." />
   </span>
-  <a class="button" href="#/code">Write a Raft</a>
+  <a class="button" href="#/code"><Text value="Write a Raft" /></a>
 </p>
 
 <p class="offer surface row wrap spread">
   <span>
-    <strong>For engineers:</strong> do what etcd, Cassandra and Spanner do, and cause known failures.
+    <strong>For engineers:</strong>
+    <Text value="do what etcd, Cassandra and Spanner do, and cause known failures." />
   </span>
   <span class="row wrap">
-    {#each practiceStarts as { title, href } (href)}<a class="button" {href}>{title}</a>{/each}
+    {#each practiceStarts as { title, href } (href)}<a class="button" {href}>
+        <Text value={title} />
+      </a>{/each}
   </span>
 </p>
 
@@ -55,7 +60,7 @@
 </p>
 
 {#each courseParts as { title, chapters } (title)}
-  <h2>{title}</h2>
+  <h2><Text value={title} /></h2>
   <ol>
     {#each chapters as chapter (chapter.number)}<ChapterRow {chapter} {progress} {next} />{/each}
   </ol>

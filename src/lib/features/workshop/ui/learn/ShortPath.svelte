@@ -2,6 +2,7 @@
   import type { Lesson } from '#features/workshop/lessons/lesson.ts';
   import ClusterSketch from '#ui/base/kit/ClusterSketch.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { pathStops } from './contents.ts';
   import type { Progress } from './progress.ts';
   import { lessonAddress, standingOf } from './standing.ts';
@@ -28,17 +29,20 @@
           <span class="sketch"><ClusterSketch {sketch} size={100} /></span>
           <span class="stop"><Tick {standing} /></span>
           <span class="words">
-            <strong>{lesson.title}</strong>
-            <span class="small soft">{happens}</span>
+            <strong><Text value={lesson.title} /></strong>
+            <span class="small soft"><Text value={happens} /></span>
           </span>
           {#if lesson === next}
             <span class="end button primary compact">
-              <span>{isFirstVisit ? 'Start here' : 'Continue'}</span><Icon name="right" size={16} />
+              <span><Text value={isFirstVisit ? 'Start here' : 'Continue'} /></span><Icon
+                name="right"
+                size={16}
+              />
             </span>
           {:else if standing === 'done'}
             <strong class="end small tone-ok">Done</strong>
           {:else}
-            <span class="end small soft">{lesson.minutes} min</span>
+            <span class="end small soft"><Text value="{lesson.minutes} min" /></span>
           {/if}
         </a>
       </li>

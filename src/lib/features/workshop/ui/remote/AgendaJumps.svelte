@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Agenda } from '#features/workshop/lessons/agenda.ts';
   import ConfirmButton from '#ui/base/kit/ConfirmButton.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { titleOf } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
   import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
   import { plannedStart } from './clock.ts';
@@ -20,8 +21,8 @@
   {#each agenda.items as item, i (i)}
     {@const id = `agenda-item-${i}`}
     <li aria-current={i === running ? 'step' : undefined}>
-      <span class="small soft number">{`${plannedStart(agenda, i)} min`}</span>
-      <span {id} dir="auto">{titleOf(item)}</span>
+      <span class="small soft number"><Text value="{plannedStart(agenda, i)} min" /></span>
+      <span {id} dir="auto"><Text value={titleOf(item)} /></span>
       {#if i === running}<strong>now</strong>
       {:else}
         <ConfirmButton label="Go" confirm="Go there?" describedBy={id} onConfirm={() => go(i)} />

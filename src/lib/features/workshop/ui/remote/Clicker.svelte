@@ -1,5 +1,6 @@
 <script lang="ts">
   import { clickerAction } from '#ui/base/kit/keys.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import type { Lead } from '#features/workshop/in-room/lead.svelte.ts';
 
   /** Turns the keys of a clicker into commands. It also says why a press did nothing, wherever that press was. */
@@ -45,7 +46,7 @@
 
 <svelte:window {onkeydowncapture} />
 
-{#if lead.ignored}<p class:wall={isWall} role="alert">{lead.ignored.why}</p>{/if}
+{#if lead.ignored}<p class:wall={isWall} role="alert"><Text value={lead.ignored.why} /></p>{/if}
 
 <style>
   p {

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
   import { notesOf } from './notes.ts';
 
@@ -11,8 +12,8 @@
 {#if lines.length > 0}
   <dl>
     {#each lines as { label, text } (label)}
-      <dt class="small soft">{label}</dt>
-      <dd dir="auto">{text}</dd>
+      <dt class="small soft"><Text value={label} /></dt>
+      <dd dir="auto"><Text value={text} /></dd>
     {/each}
   </dl>
 {:else}<p class="soft">This item has no notes.</p>{/if}

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import type { PublicView } from '#features/workshop/lessons/public-view.ts';
   import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
   import Predictions from '#features/workshop/ui/lessons/slide/Predictions.svelte';
@@ -34,17 +35,17 @@
 </script>
 
 {#if question}
-  {#if question.given !== ''}<p>{question.given}</p>{/if}
-  <p class="says" dir="auto">{question.text}</p>
-  <p class="small number">{turnout}</p>
+  {#if question.given !== ''}<p><Text value={question.given} /></p>{/if}
+  <p class="says" dir="auto"><Text value={question.text} /></p>
+  <p class="small number"><Text value={turnout} /></p>
   {#if run && !workshop?.earlier}
     <VotesSoFar {question} {tally} right={notesOf(run, agenda, lessons.nameOf).right} />
   {/if}
 {:else}
-  <p class="says" dir="auto">{view.caption}</p>
+  <p class="says" dir="auto"><Text value={view.caption} /></p>
   {#if poll}<div class="votes"><Predictions {poll} chosen={null} isAlone={false} /></div>{/if}
 {/if}
-{#if view.status !== ''}<p class="small soft">{view.status}</p>{/if}
+{#if view.status !== ''}<p class="small soft"><Text value={view.status} /></p>{/if}
 
 <style>
   p,

@@ -4,6 +4,7 @@
   import type { Orders } from '#ui/panels/facilitator/orders.ts';
   import { count } from '#ui/base/kit/words/amounts.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { agendaTitle } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
   import ConductorButtons from '#features/workshop/ui/lessons/room/ConductorButtons.svelte';
   import LessonPicker from '#features/workshop/ui/lessons/picker/LessonPicker.svelte';
@@ -63,16 +64,14 @@
 
 <div class="remote">
   <header>
-    <h1 class="ellipsis" dir="auto">{view?.title ?? 'Remote'}</h1>
+    <h1 class="ellipsis" dir="auto"><Text value={view?.title ?? 'Remote'} /></h1>
     <p class="row spread small number">
-      <span class="soft">{place}</span>
+      <span class="soft"><Text value={place} /></span>
       {#if desk && desk.minutes !== null}
         <span class="row tight" role="timer">
-          <Icon name="clock" size={16} />{clockWords(
-            desk.minutes,
-            agenda,
-            workshop?.run?.place?.index,
-          )}
+          <Icon name="clock" size={16} /><Text
+            value={clockWords(desk.minutes, agenda, workshop?.run?.place?.index)}
+          />
         </span>
       {/if}
     </p>
@@ -97,12 +96,12 @@
           {/if}
         </div>
       {/if}
-      {#if problem !== ''}<p class="note wash-fail" role="alert">{problem}</p>{/if}
+      {#if problem !== ''}<p class="note wash-fail" role="alert"><Text value={problem} /></p>{/if}
       {#if isWallBlank}<p class="note wash-unknown" role="status">The wall is blank.</p>{/if}
       {#if header.frozen}<p class="note wash-unknown" role="status">The room is frozen.</p>{/if}
       {#if hands > 0}
         <p class="note wash-ok">
-          <strong>{count(hands, 'raised hand')}:</strong>
+          <strong><Text value="{count(hands, 'raised hand')}:" /></strong>
           <span translate="no">{handNames.join(', ')}{hands > handNames.length ? ' …' : ''}</span>
         </p>
       {/if}
@@ -122,7 +121,7 @@
         </section>
       {/if}
       <section class="surface stack tight" aria-label="Agenda">
-        <h2 dir="auto">{agenda ? agendaTitle(agenda) : 'Agenda'}</h2>
+        <h2 dir="auto"><Text value={agenda ? agendaTitle(agenda) : 'Agenda'} /></h2>
         {#if agenda}<AgendaJumps {lessons} {agenda} />{/if}
         <div class="row wrap">
           <LessonPicker {lessons} {members} quiet={agenda !== null} />
@@ -146,7 +145,7 @@
         <PeopleButton isTool />
         <FreezeButton isFrozen={header.frozen} onFreeze={orders.freeze} />
         <button class="tool" type="button" onclick={() => orders.blankWall(!isWallBlank)}>
-          <Icon name="screen" />{isWallBlank ? 'Show the wall' : 'Blank the wall'}
+          <Icon name="screen" /><Text value={isWallBlank ? 'Show the wall' : 'Blank the wall'} />
         </button>
       </div>
       {#if desk && desk.wait !== 'unchosen'}<ConductorButtons {lead} {desk} isLarge />{/if}

@@ -4,6 +4,7 @@
   import type { Orders } from '#ui/panels/facilitator/orders.ts';
   import Sheet from '#ui/base/kit/Sheet.svelte';
   import { media } from '#ui/base/kit/styles/media.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import type { Lead } from '#features/workshop/in-room/lead.svelte.ts';
   import SecondDevice from '#ui/panels/people/SecondDevice.svelte';
   import type { RoomHeader } from '#ui/cluster/status/header.ts';
@@ -35,7 +36,7 @@
 
 {#if isFounder}
   <button class:quiet type="button" aria-haspopup="dialog" onclick={open}>
-    {hasHelp && quiet ? 'Remote' : 'Lead from your phone'}
+    <Text value={hasHelp && quiet ? 'Remote' : 'Lead from your phone'} />
   </button>
 {:else if header.facilitator && !header.group && phone.current}
   <button class:quiet type="button" onclick={() => lead.beRemote(true)}>Use as a remote</button>

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import type { PublicView } from '#features/workshop/lessons/public-view.ts';
 
   /** The votes on the open question, which the room does not see yet. */
@@ -18,12 +19,14 @@
     {@const count = counts[answer] ?? 0}
     <li>
       <span dir="auto">
-        {text}
+        <Text value={text} />
         {#if answer === right}<strong class="tone-ok">✓ right</strong>{/if}
       </span>
       <span class="number">
-        {#if tally.length > 1}<span class="soft">{`${tally[0]?.[answer] ?? 0} →`}</span>{/if}
-        <strong>{count}</strong>
+        {#if tally.length > 1}<span class="soft">
+            <Text value="{tally[0]?.[answer] ?? 0} →" />
+          </span>{/if}
+        <strong><Text value={count} /></strong>
       </span>
       <i class:right={answer === right} style:--share="{(100 * count) / Math.max(1, sum)}%"></i>
     </li>

@@ -2,6 +2,7 @@
   import { withNames } from '#features/workshop/lessons/run.ts';
   import type { RoomSession } from '#runtime/room/session.ts';
   import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { Saving } from '#ui/screens/saved-run/saving.svelte.ts';
   import { questionsOf } from './csv.ts';
   import { namerOf, saveTable, saveWorkshop, type WorkshopResults } from './save.ts';
@@ -34,24 +35,28 @@
   <section class="stack">
     <h3>By question</h3>
     <p class="soft">
-      {questions.length > 0
-        ? `The votes for each answer, and the right one, for ${counted(questions.length)} so far.`
-        : 'Nobody has answered a question yet.'}
+      <Text
+        value={questions.length > 0
+          ? `The votes for each answer, and the right one, for ${counted(questions.length)} so far.`
+          : 'Nobody has answered a question yet.'}
+      />
     </p>
     <button
       type="button"
       disabled={questions.length === 0}
       onclick={() => saveTable(session, results, 'question')}
     >
-      Save by question (CSV)
+      <Text value="Save by question (CSV)" />
     </button>
   </section>
   <section class="stack">
     <h3>By person</h3>
     <p class="soft">
-      {announced > 0
-        ? `Who answered what, for the ${counted(announced)} that announced it.`
-        : 'You get names only for questions that announce it on every screen. None has done so yet.'}
+      <Text
+        value={announced > 0
+          ? `Who answered what, for the ${counted(announced)} that announced it.`
+          : 'You get names only for questions that announce it on every screen. None has done so yet.'}
+      />
     </p>
     <label class="checkable">
       <input
@@ -65,17 +70,19 @@
       disabled={announced === 0}
       onclick={() => saveTable(session, results, 'person')}
     >
-      Save by person (CSV)
+      <Text value="Save by person (CSV)" />
     </button>
   </section>
   <section class="stack">
     <h3>The workshop’s file</h3>
     <p class="soft" role="status">
-      {saving.text ||
-        'One web page with the questions, the votes and what happened. It opens without a server, and does not say who answered what.'}
+      <Text
+        value={saving.text ||
+          'One web page with the questions, the votes and what happened. It opens without a server, and does not say who answered what.'}
+      />
     </p>
     <button type="button" disabled={records.length === 0} onclick={saveFile}>
-      {saving.isBusy ? 'Cancel' : 'Save the workshop'}
+      <Text value={saving.isBusy ? 'Cancel' : 'Save the workshop'} />
     </button>
   </section>
 </Sheet>

@@ -26,6 +26,7 @@
 </script>
 
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import { explain } from './explain.ts';
   import { getSubject } from './subject.ts';
 
@@ -33,6 +34,11 @@
   const { text }: { readonly text: string } = $props();
   const id = $props.id();
   const subject = getSubject();
+  const pieces = $derived(piecesOf(text, subject()));
+  /** A translator needs the whole sentence again when its words change, but not when it only counts. */
+  const wording = $derived(
+    JSON.stringify(pieces.map((one) => (one.isVerbatim ? one : one.text.replace(/\d+/g, '0')))),
+  );
 
   // A span with a role, not a button: the text must not move, or be read aloud again, when it gets the underline.
   function pressable({ name, text, lesson }: Word) {
@@ -48,20 +54,25 @@
 </script>
 
 <span>
-  {#each piecesOf(text, subject()) as { text: piece, word, isVerbatim }, i (word?.name ?? i)}
-    {#if word}
-      {@const own = `${id}-${word.name}`}
-      {@const isUnderlined = underlined.includes(own)}
-      <span
-        id={own}
-        data-word={word.name}
-        translate={isVerbatim ? 'no' : undefined}
-        {@attach watch}
-        {...isUnderlined ? pressable(word) : {}}
-      >
-        {piece}
-      </span>
-    {:else if isVerbatim}<span translate="no">{piece}</span>{:else}{piece}{/if}
+  <!-- Not {#key}: that needs its anchor, which a translator may drop. A new item is put before the old one. -->
+  {#each [wording] as key (key)}
+    <span>
+      {#each pieces as { text: piece, word, isVerbatim }, i (i)}
+        {#if word}
+          {@const own = `${id}-${word.name}`}
+          {@const isUnderlined = underlined.includes(own)}
+          <span
+            id={own}
+            data-word={word.name}
+            translate={isVerbatim ? 'no' : undefined}
+            {@attach watch}
+            {...isUnderlined ? pressable(word) : {}}
+          >
+            <Text value={piece} />
+          </span>
+        {:else if isVerbatim}<span translate="no">{piece}</span>{:else}<Text value={piece} />{/if}
+      {/each}
+    </span>
   {/each}
 </span>
 

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Why } from '#protocols/shared/contract/events.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import Icon from '../Icon.svelte';
   import Sheet from '../Sheet.svelte';
 
@@ -22,12 +23,14 @@
 </script>
 
 <Sheet {title} {onClose}>
-  {#if about}<p class="soft">{about}.</p>{/if}
-  <p class="answer">{text}</p>
+  {#if about}<p class="soft"><Text value="{about}." /></p>{/if}
+  <p class="answer"><Text value={text} /></p>
   {#if lesson}
     <!-- In a new tab, so that nobody loses a seat or a simulated run. -->
     <a class="button" href="#/lessons/{lesson}" target="_blank" rel="noopener">
-      <Icon name="open" />Lesson: {lessonTitle}<span class="unseen"> (in a new tab) </span>
+      <Icon name="open" /><Text value="Lesson: {lessonTitle}" /><span class="unseen">
+        (in a new tab)
+      </span>
     </a>
   {/if}
 </Sheet>

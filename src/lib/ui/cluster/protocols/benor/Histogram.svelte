@@ -7,7 +7,7 @@
   const top = $derived(Math.max(...bars.flatMap(({ seen, expected }) => [seen, expected])));
 </script>
 
-<figure class="small">
+<figure class="small" translate="no">
   <figcaption>
     {instances === 1 ? 'One instance ended' : `${instances} instances ended on average`} in phase
     <strong>{mean.toFixed(instances === 1 ? 0 : 1)}</strong> (bars).

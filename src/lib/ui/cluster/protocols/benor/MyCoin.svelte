@@ -2,6 +2,7 @@
   import { tossSwitch } from '#protocols/benor/setting.ts';
   import { detailOf } from '#protocols/benor/summary.ts';
   import { eraColour } from '#ui/base/kit/colours.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import type { MineProps } from '#ui/cluster/protocols/protocol-screen.ts';
   import Dish from './Dish.svelte';
   import { wordOf } from './room.ts';
@@ -31,19 +32,23 @@
       </button>
       <p role="status">
         {#if mayFlip}
-          <strong>Too few propose a value, so chance decides what you want.</strong> Tap the coin.
+          <strong>Too few propose a value, so chance decides what you want.</strong>
+          <Text value="Tap the coin." />
         {:else if shown !== null}
-          Your coin shows <strong>{wordOf(shown)}</strong>. If all now want the same, this phase
-          ends it.
+          <Text value="Your coin shows" /> <strong><Text value={wordOf(shown)} /></strong><Text
+            value=". If all now want the same, this phase ends it."
+          />
         {:else}
-          You flip the coin only if too few propose a value.
+          <Text value="You flip the coin only if too few propose a value." />
         {/if}
       </p>
     </div>
   {/if}
   <p class="small soft">
-    Phase {open.phase}: {tally.votes.length} of {tally.needed}
-    {isReporting ? 'reports' : 'proposals'} are in.
+    <Text
+      value="Phase {open.phase}: {tally.votes.length} of {tally.needed}
+      {isReporting ? 'reports' : 'proposals'} are in."
+    />
   </p>
   <ul class="small">
     {#each seats as { id, name } (id)}
@@ -52,8 +57,8 @@
         <span class="face" class:heard={vote} style:background={vote && eraColour(open.phase, 1)}>
           {#if vote}<Dish value={vote.value} />{/if}
         </span>
-        <strong>{id === seat.id ? 'you' : name}</strong>
-        <span class="soft">{vote ? wordOf(vote.value) : 'not heard'}</span>
+        <strong><Text value={id === seat.id ? 'you' : name} /></strong>
+        <span class="soft"><Text value={vote ? wordOf(vote.value) : 'not heard'} /></span>
       </li>
     {/each}
   </ul>

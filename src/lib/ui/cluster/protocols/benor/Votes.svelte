@@ -14,7 +14,7 @@
   const newest = $derived(instanceRows(seats, 1)[0]?.instance ?? 0);
 </script>
 
-<table class="small" aria-label="Votes">
+<table class="small" translate="no" aria-label="Votes">
   <thead>
     <tr class="soft">
       <th scope="col">Phase</th>

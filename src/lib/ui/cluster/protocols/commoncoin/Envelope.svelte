@@ -10,7 +10,12 @@
   const words = { given: 'share given', false: 'false share', missing: 'no share yet' };
 </script>
 
-<figure class="stack tight" class:open={coin !== null} style:--round={eraColour(round, 1)}>
+<figure
+  class="stack tight"
+  translate="no"
+  class:open={coin !== null}
+  style:--round={eraColour(round, 1)}
+>
   <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
     <path d="M0 0 50 100 100 0Z" />
   </svg>

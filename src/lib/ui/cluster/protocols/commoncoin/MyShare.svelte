@@ -1,6 +1,7 @@
 <script lang="ts">
   import { sharesByHand } from '#protocols/commoncoin/setting.ts';
   import { detailOf } from '#protocols/commoncoin/summary.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import type { MineProps } from '#ui/cluster/protocols/protocol-screen.ts';
   import Envelope from './Envelope.svelte';
   import { envelopeOf, envelopeSentence, outcomeOf, wordFor } from './rounds.ts';
@@ -22,14 +23,19 @@
   {@const envelope = envelopeOf(seats, [round])}
   <section class="stack" aria-label="My coin">
     <Envelope {envelope} />
-    <h3>Round {round.round}: {envelopeSentence(envelope)}</h3>
+    <h3><Text value="Round {round.round}: {envelopeSentence(envelope)}" /></h3>
     {#if round.coin === null && open?.phase}
       {#if before && before.coin !== null}
-        <p class="soft">The coin of round {before.round} showed {wordFor(before.coin)}.</p>
+        <p class="soft">
+          <Text value="The coin of round {before.round} showed {wordFor(before.coin)}." />
+        </p>
       {/if}
       {#each [1, 0] as const as side (side)}
         {@const { verb, word } = outcomeOf(round.left, side)}
-        <p><b>If it shows {wordFor(side)}:</b> {meanings[verb](word)}</p>
+        <p>
+          <b><Text value="If it shows {wordFor(side)}:" /></b>
+          <Text value={meanings[verb](word)} />
+        </p>
       {/each}
     {/if}
     {#if switches.includes(sharesByHand.name)}

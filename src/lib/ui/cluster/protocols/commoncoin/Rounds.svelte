@@ -1,6 +1,7 @@
 <script lang="ts">
   import { eraColour } from '#ui/base/kit/colours.ts';
   import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import type { CloseUpProps } from '#ui/cluster/protocols/protocol-screen.ts';
   import Envelope from './Envelope.svelte';
   import { envelopeSentence, outcomeOf, roundsOf, wordFor } from './rounds.ts';
@@ -17,7 +18,7 @@
     <div class="now row wrap">
       <Envelope {envelope} />
       <div class="told stack">
-        <h3>Instance {view.instance}, round {round}</h3>
+        <h3><Text value="Instance {view.instance}, round {round}" /></h3>
         <ol aria-label="Steps of the round">
           <li class="done">Vote</li>
           {#if stage === 'unbound'}
@@ -33,7 +34,7 @@
       </div>
     </div>
     <ScrollRegion role="group" label="Rounds">
-      <table style:min-width="{90 + 62 * seats.length}px">
+      <table translate="no" style:min-width="{90 + 62 * seats.length}px">
         <thead>
           <tr>
             <th scope="col" class="first">Round</th>

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Heard } from '#protocols/generals/rules.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import { namesOn, quote } from './words.ts';
 
   /** What one general heard. The commander's own words are solid, and reports about them dashed. */
@@ -15,15 +16,17 @@
   {#each heard as one, i (i)}
     {@const sender = namesOn(one.path, names).at(-1) ?? ''}
     <li class="row">
-      <i aria-hidden="true">{[...sender][0]}</i>
+      <i aria-hidden="true"><Text value={[...sender][0]} /></i>
       <p class:hearsay={one.path.length > 1}>
         <span class="small soft">
-          {sender}{one.path.length === 1 ? ', who gives the order' : ''}
+          <Text value="{sender}{one.path.length === 1 ? ', who gives the order' : ''}" />
         </span>
-        <strong>{quote(one, names)}</strong>
+        <strong><Text value={quote(one, names)} /></strong>
         {#if isSigned}
           <span class="small tone-{one.isForged ? 'fail' : 'ok'}">
-            {one.isForged ? `✗ not signed by ${names[0]}` : `✓ signed by ${names[0]}`}
+            <Text
+              value={one.isForged ? `✗ not signed by ${names[0]}` : `✓ signed by ${names[0]}`}
+            />
           </span>
         {/if}
       </p>

@@ -2,6 +2,7 @@
   import { speakersNeeded } from '#protocols/generals/rules.ts';
   import { settingOf } from '#protocols/generals/setting.ts';
   import { detailOf } from '#protocols/generals/summary.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import type { MineProps } from '#ui/cluster/protocols/protocol-screen.ts';
   import Hearsay from './Hearsay.svelte';
 
@@ -24,10 +25,15 @@
 {#if heard.length > 0}<Hearsay {heard} {isSigned} names={seats.map(({ name }) => name)} />{/if}
 {#if isWaiting}
   <p class="small">
-    Your clock starts when {needed} generals have spoken, you included. If the commander told only you,
-    that never happens: the others cannot tell you from a liar who invents an order.
+    <Text
+      value="Your clock starts when {needed} generals have spoken, you included. If the commander
+      told only you, that never happens: the others cannot tell you from a liar who invents an
+      order."
+    />
   </p>
 {/if}
 {#if all.length > heard.length}
-  <p class="small soft">And {all.length - heard.length} reports about these reports.</p>
+  <p class="small soft">
+    <Text value="And {all.length - heard.length} reports about these reports." />
+  </p>
 {/if}

@@ -4,6 +4,7 @@
   import { detailOf } from '#protocols/generals/summary.ts';
   import { eraColour } from '#ui/base/kit/colours.ts';
   import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { reached } from '#runtime/room/witnesses.ts';
   import { begunBy, instanceHorizon } from '#ui/cluster/model/instances.ts';
   import type { CloseUpProps } from '#ui/cluster/protocols/protocol-screen.ts';
@@ -32,7 +33,7 @@
 <!-- In a box of its own, so that a full panel does not make it lower. -->
 <div>
   <ScrollRegion label="Who heard what">
-    <table class="small">
+    <table class="small" translate="no">
       <thead>
         <tr class="soft">
           <td></td>
@@ -81,7 +82,7 @@
       : `A lieutenant follows the majority of its row. On a tie it retreats.${m > 1 ? ' The squares are what others heard from that general; their majority corrects the word above.' : ''}`}
   />
 </p>
-<p class="small soft">{assumption(delayTicks)}</p>
+<p class="small soft"><Text value={assumption(delayTicks)} /></p>
 
 <style>
   p {

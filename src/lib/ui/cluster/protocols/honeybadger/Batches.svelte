@@ -1,6 +1,7 @@
 <script lang="ts">
   import { detailOf } from '#protocols/honeybadger/summary.ts';
   import { eraColour } from '#ui/base/kit/colours.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import type { CloseUpProps } from '#ui/cluster/protocols/protocol-screen.ts';
   import { cellsOf, sentenceOf, stages } from './batches.ts';
   import { typicalOf } from '#ui/cluster/model/backed.ts';
@@ -23,9 +24,9 @@
     style:--slot={eraColour(n, 1)}
   >
     <header class="row spread">
-      <h3 class="number">Slot {n}</h3>
+      <h3 class="number"><Text value="Slot {n}" /></h3>
       <label class="soft">
-        As seen by
+        <Text value="As seen by" />
         <select value={witness.id} onchange={({ currentTarget }) => (chosen = currentTarget.value)}>
           {#each witnesses as { id, name } (id)}<option value={id} translate="no">
               {name}
@@ -33,7 +34,7 @@
         </select>
       </label>
     </header>
-    <table aria-label="Batches">
+    <table translate="no" aria-label="Batches">
       <thead>
         <tr class="soft">
           <th scope="col">Batch of</th>

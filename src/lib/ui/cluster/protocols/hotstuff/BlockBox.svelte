@@ -1,5 +1,6 @@
 <script lang="ts">
   import { eraColour } from '#ui/base/kit/colours.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import type { TreeBlock } from './tree.ts';
 
   /** A block in the colour of its view: solid border if certified, filled if committed. */
@@ -9,7 +10,9 @@
   const { block }: Props = $props();
 </script>
 
-<span class="box number {block.standing}" style:--era={eraColour(block.view, 1)}>{block.name}</span>
+<span class="box number {block.standing}" style:--era={eraColour(block.view, 1)}>
+  <Text value={block.name} />
+</span>
 
 <style>
   .box {

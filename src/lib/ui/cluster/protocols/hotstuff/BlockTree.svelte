@@ -2,6 +2,7 @@
   import type { Attachment } from 'svelte/attachments';
   import type { CloseUpProps } from '#ui/cluster/protocols/protocol-screen.ts';
   import { certificatesOf } from '#protocols/hotstuff/setting.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import Certificates from './Certificates.svelte';
   import { layoutOf } from './layout.ts';
   import { pipelineOf, type ChainVariant } from './pipeline.ts';
@@ -60,7 +61,7 @@
 
 {#if drawn && layout && pipeline}
   <section class="stack" aria-label="Block tree">
-    <p class="leads number">{leadersWords(drawn)}</p>
+    <p class="leads number"><Text value={leadersWords(drawn)} /></p>
     <PipelineStages {pipeline} />
     <p class="status number" class:trouble={trouble !== ''}>
       <Explained text={trouble || rest || said} />

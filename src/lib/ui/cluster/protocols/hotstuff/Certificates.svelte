@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { CertificateCosts } from '#runtime/host/crypto/certificate-costs.ts';
   import { measureCertificates } from '#runtime/tab/certificate-costs.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import { bytesText, certificatesTitle, evidenceTexts, formRows } from './certificate-words.ts';
 
   /** Both forms of a certificate, measured on this device when opened, and what forensics can prove with them. */
@@ -33,9 +34,9 @@
 </script>
 
 <details bind:open>
-  <summary>{certificatesTitle(quorum, aggregate)}</summary>
+  <summary><Text value={certificatesTitle(quorum, aggregate)} /></summary>
   {#if costs}
-    <table class="small number ruled">
+    <table class="small number ruled" translate="no">
       <thead>
         <tr>
           <th scope="col">Form</th>
@@ -55,14 +56,18 @@
         {/each}
       </tbody>
     </table>
-    <p class="soft">{bytesText(costs)}</p>
+    <p class="soft"><Text value={bytesText(costs)} /></p>
   {:else}
     <p class="soft" role="status">
-      {failed ? 'They could not be measured here.' : 'Measuring both forms on this device …'}
+      <Text
+        value={failed
+          ? 'They could not be measured here.'
+          : 'Measuring both forms on this device …'}
+      />
     </p>
   {/if}
   {#each evidenceTexts(n) as text (text)}
-    <p>{text}</p>
+    <p><Text value={text} /></p>
   {/each}
 </details>
 

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import type { BlockMark } from './marks.ts';
 
   /** The replicas that are locked on a block, or committed up to it: dots in their nodes' colours, and names. */
@@ -17,11 +18,11 @@
   <svg viewBox="0 0 14 14" width="13" height="13" aria-hidden="true">
     <path d={paths[mark.kind]} />
   </svg>
-  <span class="what">{mark.kind}</span>
+  <span class="what"><Text value={mark.kind} /></span>
   <span class="dots" aria-hidden="true">
     {#each mark.colours as colour (colour)}<span style:background={colour}></span>{/each}
   </span>
-  <span class="who">{mark.text}</span>
+  <span class="who"><Text value={mark.text} /></span>
 </span>
 
 <style>

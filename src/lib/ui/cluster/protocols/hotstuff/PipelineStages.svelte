@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import BlockBox from './BlockBox.svelte';
   import type { Pipeline } from './pipeline.ts';
 
@@ -12,13 +13,13 @@
 <ol aria-label="Pipeline, {pipeline.text}">
   {#each pipeline.stages as { name, block, done } (name)}
     <li class:here={block !== null}>
-      <span class="name">{name}</span>
+      <span class="name"><Text value={name} /></span>
       {#if block}
         <BlockBox {block} />
       {:else}
         <span class="none">
-          <span aria-hidden="true">{done ? '✓' : ''}</span>
-          <span class="unseen">{done ? 'done' : 'no block'}</span>
+          <span aria-hidden="true"><Text value={done ? '✓' : ''} /></span>
+          <span class="unseen"><Text value={done ? 'done' : 'no block'} /></span>
         </span>
       {/if}
     </li>

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import BlockBox from './BlockBox.svelte';
   import { batchText } from '#ui/cluster/model/batch-text.ts';
   import { boxWidth, heightOf, laneX } from './layout.ts';
@@ -27,25 +28,27 @@
       onfocus={() => onChoose(block.digest)}
     >
       <span class="gutter number">
-        <span>view {block.view}</span>
-        <span class="who">{row.proposer}</span>
+        <span><Text value="view {block.view}" /></span>
+        <span class="who"><Text value={row.proposer} /></span>
       </span>
       <span class="lanes" style:padding-left="{laneX(block.lane) - boxWidth / 2}px">
         <BlockBox {block} />
       </span>
       <span class="content {block.standing}">
-        <span class="batch mono ellipsis">{batchText(block.batch) || 'empty block'}</span>
+        <span class="batch mono ellipsis">
+          <Text value={batchText(block.batch) || 'empty block'} />
+        </span>
         <span class="second row loose">
-          <span class="says">{row.says}</span>
+          <span class="says"><Text value={row.says} /></span>
           {#each row.marks as mark (mark.kind)}<MarkChip {mark} />{/each}
         </span>
       </span>
     </button>
   {:else}
-    <span class="gutter number">{row.kind === 'root' ? '' : row.views}</span>
+    <span class="gutter number"><Text value={row.kind === 'root' ? '' : row.views} /></span>
     <span class="lanes"></span>
     <span class="content">
-      <span class="text">{row.text}</span>
+      <span class="text"><Text value={row.text} /></span>
       {#if row.kind === 'root'}
         {#each row.marks as mark (mark.kind)}<MarkChip {mark} />{/each}
       {/if}

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { lossesMax } from '#protocols/noconsensus/merging.ts';
   import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { getPeople } from '#ui/cluster/model/people-context.ts';
   import type { CopiesProps } from '#ui/cluster/protocols/protocol-screen.ts';
   import { equalitySentence, keyRows, lostWrites } from './copies.ts';
@@ -16,9 +17,9 @@
   {#if rows.length === 0}
     <p class="small soft">Nothing is written yet.</p>
   {:else}
-    <p class="small">{equalitySentence(seats)}</p>
+    <p class="small"><Text value={equalitySentence(seats)} /></p>
     <ScrollRegion label={label ?? 'The copy of each replica'} framed>
-      <table class="small" style:--columns={seats.length}>
+      <table class="small" translate="no" style:--columns={seats.length}>
         <thead>
           <tr>
             <th scope="col">Key</th>
@@ -53,7 +54,7 @@
   {#if lost.length > 0}
     <h3 class="small tone-fail">Told “written”, and overwritten unseen</h3>
     <ul class="small" aria-label="Lost writes">
-      {#each lost.slice(0, lossesMax) as { text }, i (i)}<li>{text}</li>{/each}
+      {#each lost.slice(0, lossesMax) as { text }, i (i)}<li><Text value={text} /></li>{/each}
     </ul>
     {#if lost.length >= lossesMax}
       <p class="small soft">These are the newest. Earlier ones are warnings in the events.</p>

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import type { CloseUpProps } from '#ui/cluster/protocols/protocol-screen.ts';
   import { breachesOf, conflictOf } from './breaches.ts';
 
@@ -12,9 +13,9 @@
   {#if breaches.length > 0 || conflict !== ''}
     <ul class="stack tight wash-fail">
       {#each breaches as { seat, sentence, rule } (seat.id)}
-        <li><strong>{sentence}</strong> <span>{rule}</span></li>
+        <li><strong><Text value={sentence} /></strong> <span><Text value={rule} /></span></li>
       {/each}
-      {#if conflict !== ''}<li><strong>{conflict}</strong></li>{/if}
+      {#if conflict !== ''}<li><strong><Text value={conflict} /></strong></li>{/if}
       <li>
         <span>Each replica checks only its own messages. Nobody is blamed on another’s word.</span>
       </li>

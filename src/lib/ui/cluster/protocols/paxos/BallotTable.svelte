@@ -19,7 +19,7 @@
 </script>
 
 <ScrollRegion role="group" label="Ballots and acceptors">
-  <table class="ruled">
+  <table class="ruled" translate="no">
     <thead>
       <tr>
         <th scope="col">Ballot</th>

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import type { CloseUpProps } from '#ui/cluster/protocols/protocol-screen.ts';
   import BallotTable from './BallotTable.svelte';
   import ChosenClock from './ChosenClock.svelte';
@@ -27,7 +28,7 @@
       <button aria-label="Earlier slot" disabled={!neighbour(-1)} onclick={() => step(-1)}>
         ‹
       </button>
-      <strong>Slot {table.slot}</strong>
+      <strong><Text value="Slot {table.slot}" /></strong>
       <button aria-label="Later slot" disabled={!neighbour(1)} onclick={() => step(1)}>›</button>
       <span class="soft small">Seen from above: no replica sees this.</span>
     </header>

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import type { CloseUpProps } from '#ui/cluster/protocols/protocol-screen.ts';
   import { timeOn } from '#ui/cluster/time/clock.ts';
   import { timesOf } from './table.ts';
@@ -20,8 +21,8 @@
 
 {#if knownAt === null || ms > 0}
   <span role="timer">
-    {knownAt === null ? 'Unknown for' : 'It was unknown for'}
-    <b>{(ms / 1_000).toFixed(1)} s</b>
+    <Text value={knownAt === null ? 'Unknown for' : 'It was unknown for'} />
+    <b><Text value="{(ms / 1_000).toFixed(1)} s" /></b>
   </span>
 {/if}
 

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { SlotSummary } from '#protocols/pbft/summary.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import { batchText } from '#ui/cluster/model/batch-text.ts';
   import type { SeatView } from '#ui/cluster/model/seat.ts';
 
@@ -30,7 +31,7 @@
     >
       ‹
     </button>
-    <h3 class="number">Slot {slot.n}</h3>
+    <h3 class="number"><Text value="Slot {slot.n}" /></h3>
     <button
       class="quiet icon"
       type="button"
@@ -41,10 +42,11 @@
       ›
     </button>
   </div>
-  <span class="view number" style:background={colour}>view {slot.view}</span>
+  <span class="view number" style:background={colour}><Text value="view {slot.view}" /></span>
   <span class="mono what">
-    {#if slot.missing}commands not here yet{:else}{batchText(slot.batch) ||
-        (slot.digest ? 'null request' : 'not known yet')}{/if}
+    {#if slot.missing}<Text value="commands not here yet" />{:else}<Text
+        value={batchText(slot.batch) || (slot.digest ? 'null request' : 'not known yet')}
+      />{/if}
   </span>
   <span class="witness row tight">
     <label for="{id}-witness">as</label>
@@ -58,7 +60,7 @@
         <option value={seat.id} translate="no">{seat.name}{seat.mine ? ' (you)' : ''}</option>
       {/each}
     </select>
-    <span aria-hidden="true">sees it{witness.stale ? ', long ago' : ''}</span>
+    <span aria-hidden="true"><Text value="sees it{witness.stale ? ', long ago' : ''}" /></span>
   </span>
 </header>
 

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { detailOf } from '#protocols/pbft/summary.ts';
   import { eraColour } from '#ui/base/kit/colours.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import type { CloseUpProps } from '#ui/cluster/protocols/protocol-screen.ts';
   import SlotHeader from './SlotHeader.svelte';
   import { markWords, matrixOf } from './slots.ts';
@@ -52,16 +53,20 @@
     <div class="key">
       <ul aria-label="Marks">
         {#each marks as mark (mark)}
-          <li><VoteMark {mark} letters="P" {colour} />{markWords[mark]}</li>
+          <li><VoteMark {mark} letters="P" {colour} /><Text value={markWords[mark]} /></li>
         {/each}
       </ul>
-      {#if slot.digest}<span>digest <code translate="no">{slot.digest}</code></span>{/if}
+      {#if slot.digest}<span>
+          <Text value="digest" /> <code translate="no">{slot.digest}</code>
+        </span>{/if}
     </div>
   </section>
 {:else if forgotten > 0}
   <p class="soft says">
-    Everything up to slot {forgotten} is executed, and a quorum proved that it holds the same state: its
-    votes are forgotten.
+    <Text
+      value="Everything up to slot {forgotten} is executed, and a quorum proved that it holds the
+      same state: its votes are forgotten."
+    />
   </p>
 {/if}
 

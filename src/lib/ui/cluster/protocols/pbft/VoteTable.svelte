@@ -17,7 +17,7 @@
   ];
 </script>
 
-<table class="ruled">
+<table class="ruled" translate="no">
   <thead>
     <tr>
       <th scope="col"><span class="unseen">Sender</span></th>

@@ -12,7 +12,7 @@
   const { round, proposer, proposal, cells, precommits, outcome } = $derived(row);
 </script>
 
-<tbody class:open={outcome === 'open'} aria-label="Round {round}">
+<tbody translate="no" class:open={outcome === 'open'} aria-label="Round {round}">
   <tr>
     <th scope="rowgroup" colspan={2 * cells.length}>
       <div class="heading">

@@ -1,5 +1,6 @@
 <script lang="ts">
   import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import type { CloseUpProps } from '#ui/cluster/protocols/protocol-screen.ts';
   import Ballot from './Ballot.svelte';
   import Padlock from './Padlock.svelte';
@@ -20,17 +21,20 @@
         <div class="contest row" aria-hidden="true">
           <Padlock lock={contest.lock} isOpen={contest.opens} />
           {#if contest.proof}
-            {contest.opens ? '≤' : '>'}
+            <Text value={contest.opens ? '≤' : '>'} />
             <span class="proof" style:background={contest.proof.value.colour}>
-              proof <b>{contest.proof.round}</b>
+              proof <b><Text value={contest.proof.round} /></b>
             </span>
           {/if}
         </div>
       {/if}
-      <p role="status"><strong>Height {height}.</strong> <Explained text={table.text} /></p>
+      <p role="status">
+        <strong><Text value="Height {height}." /></strong>
+        <Explained text={table.text} />
+      </p>
     </div>
     <ScrollRegion role="group" label="Votes">
-      <table style:min-width="{columns.length * (isNarrow ? 5.2 : 6.6)}em">
+      <table translate="no" style:min-width="{columns.length * (isNarrow ? 5.2 : 6.6)}em">
         <thead>
           <tr>
             {#each columns as { seat, locked, valid, decided } (seat.id)}
@@ -61,7 +65,7 @@
     </ScrollRegion>
     <ul class="soft" aria-label="Marks">
       <li>1st vote: prevote; 2nd: precommit</li>
-      <li><Ballot vote="nil" /> a vote for nothing</li>
+      <li><Ballot vote="nil" /> <Text value="a vote for nothing" /></li>
       {#each values as value, i (i)}
         {#if isNarrow || value.name === value.letter}<li>
             <Ballot vote={value} {isNarrow} />

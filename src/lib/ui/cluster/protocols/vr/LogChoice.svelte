@@ -1,6 +1,7 @@
 <script lang="ts">
   import { eraColour } from '#ui/base/kit/colours.ts';
   import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import type { CloseUpProps } from '#ui/cluster/protocols/protocol-screen.ts';
   import ValueKey from '#ui/cluster/protocols/ValueKey.svelte';
   import LogColumn from './LogColumn.svelte';
@@ -18,7 +19,9 @@
 
 {#snippet answer(column: OfferedLog, isYes: boolean | null, value: string)}
   <td class:wins={column.wins} class:yes={isYes} class="answer">
-    {#if isYes !== null}{isYes ? '✓ yes' : '✗ no'}: {value}{:else if column.log}already out{/if}
+    {#if isYes !== null}<Text
+        value="{isYes ? '✓ yes' : '✗ no'}: {value}"
+      />{:else if column.log}<Text value="already out" />{/if}
   </td>
 {/snippet}
 
@@ -27,9 +30,9 @@
   {@const values = valuesIn(columns)}
   {@const title = `${titles[stage]} view ${view}`}
   <section class="stack tight" aria-label={title}>
-    <h3>{title}</h3>
+    <h3><Text value={title} /></h3>
     <ScrollRegion role="group" label="Logs side by side">
-      <table style:min-width="{44 + 52 * columns.length}px">
+      <table translate="no" style:min-width="{44 + 52 * columns.length}px">
         <thead>
           <tr>
             <td class="corner"></td>

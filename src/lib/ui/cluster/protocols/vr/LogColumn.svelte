@@ -1,5 +1,6 @@
 <script lang="ts">
   import { eraColour } from '#ui/base/kit/colours.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import type { OfferedLog } from './logs.ts';
   import { batchText } from '#ui/cluster/model/batch-text.ts';
   import type { ShownValue } from '#ui/cluster/model/values.ts';
@@ -14,19 +15,21 @@
   const last = $derived(log.tail.at(-1)?.index ?? log.op);
 </script>
 
-{#if first > 1 || log.op === 0}<p>{log.op === 0 ? 'empty' : `1 to ${first - 1} …`}</p>{/if}
+{#if first > 1 || log.op === 0}<p>
+    <Text value={log.op === 0 ? 'empty' : `1 to ${first - 1} …`} />
+  </p>{/if}
 <ol>
   {#each log.tail as entry, i (i)}
     {@const isCommitted = entry.index <= log.commit}
     {@const value = values.get(batchText(entry.batch))}
     <li class:committed={isCommitted} title="Operation {entry.index}: {batchText(entry.batch)}">
-      <b style:background={eraColour(entry.term, 0)}><i>v</i>{entry.term}</b>
+      <b style:background={eraColour(entry.term, 0)}><i>v</i><Text value={entry.term} /></b>
       <span class="value" translate="no" style:background={value?.colour}>{value?.name}</span>
-      <span class="unseen">{isCommitted ? 'committed' : 'not committed'}</span>
+      <span class="unseen"><Text value={isCommitted ? 'committed' : 'not committed'} /></span>
     </li>
   {/each}
 </ol>
-{#if last < log.op}<p>… to {log.op}</p>{/if}
+{#if last < log.op}<p><Text value="… to {log.op}" /></p>{/if}
 
 <style>
   p {

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { phases, type ZabDetail } from '#protocols/zab/summary.ts';
   import { eraColour } from '#ui/base/kit/colours.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import type { CloseUpProps } from '#ui/cluster/protocols/protocol-screen.ts';
 
   /** Each replica on its way through the four phases, with the two numbers that they change. */
@@ -8,10 +9,10 @@
 </script>
 
 {#snippet epoch(number: number)}
-  <span class="epoch number" style:background={eraColour(number, 1)}>{number}</span>
+  <span class="epoch number" style:background={eraColour(number, 1)}><Text value={number} /></span>
 {/snippet}
 
-<table class="small" aria-label="Phases">
+<table class="small" translate="no" aria-label="Phases">
   <thead>
     <tr class="soft">
       <th scope="col">Replica</th>

@@ -4,6 +4,7 @@
   import LegendNodes from './LegendNodes.svelte';
   import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** Explains every mark on the screen and every keyboard shortcut. */
   interface Props {
@@ -40,7 +41,7 @@
     <dl>
       {#each keys as [key, what] (key)}
         <dt><kbd translate="no">{key}</kbd></dt>
-        <dd>{what}</dd>
+        <dd><Text value={what} /></dd>
       {/each}
     </dl>
   </section>

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { eraColour } from '#ui/base/kit/colours.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
 
   /** Explains the letters on messages, if the protocol uses any. */
@@ -12,8 +13,8 @@
     <h3>Messages</h3>
     <dl>
       {#each words.letters as { letters, name, means } (letters)}
-        <dt><b style:background={eraColour(3, words.firstEra)}>{letters}</b></dt>
-        <dd><strong>{name}</strong>: {means}</dd>
+        <dt><b style:background={eraColour(3, words.firstEra)}><Text value={letters} /></b></dt>
+        <dd><strong><Text value={name} /></strong><Text value=": {means}" /></dd>
       {/each}
     </dl>
   </section>

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { eraColour, eraColours } from '#ui/base/kit/colours.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
 
   /** Explains links, entries, terms, and messages without letters. */
@@ -9,7 +10,7 @@
 
 {#snippet entry(decision: string | null | undefined, border: 'solid' | 'dashed')}
   <span class="entry {border}" class:filled={!instances} style:--era={eraColour(3, terms.firstEra)}>
-    <b>{terms.eraMark(3)}</b>{decision}
+    <b><Text value={terms.eraMark(3)} /></b><Text value={decision} />
   </span>
 {/snippet}
 
@@ -32,7 +33,7 @@
         {#if dot.shape === 'granted'}<path d="M-3.5 0H3.5M0-3.5V3.5" />{/if}
         {#if dot.shape === 'refused'}<path d="M-3.5 0H3.5" />{/if}
       </svg>
-      {dot.means}
+      <Text value={dot.means} />
     </li>
   {/each}
   <li>
@@ -56,21 +57,23 @@
   </li>
   {#if !isUnordered}<li>
       {@render entry(instances?.values[1], 'solid')}
-      <span><span class="word">{terms.done}</span>, as this replica reports</span>
+      <span><span class="word"><Text value={terms.done} /></span>, as this replica reports</span>
     </li>
     <li>
       {@render entry(instances && 'open', 'dashed')}
-      {instances ? 'Begun' : `In the ${terms.log}`}, not yet {terms.done}
+      <Text value="{instances ? 'Begun' : `In the ${terms.log}`}, not yet {terms.done}" />
     </li>
     <li>
       <span class="terms">
         {#each { length: eraColours } as _, i (i)}<i
             style:background={eraColour(terms.firstEra + i, terms.firstEra)}
           >
-            {terms.firstEra + i}
+            <Text value={terms.firstEra + i} />
           </i>{/each}
       </span>
-      <span><span class="word">{terms.eras}</span>; the colours repeat after six</span>
+      <span>
+        <span class="word"><Text value={terms.eras} /></span>; the colours repeat after six
+      </span>
     </li>{/if}
 </ul>
 

@@ -2,6 +2,7 @@
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
   import { type SeatView, seatView, type KnownSeat } from '#ui/cluster/model/seat.ts';
   import { eraColour } from '#ui/base/kit/colours.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import NodeFace from '../ring/NodeFace.svelte';
   import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import { Membership } from '#runtime/room/membership.ts';
@@ -107,7 +108,7 @@
         {/if}
         <NodeFace seat={node.seat} radius={24} voters={5} quorum={3} labels="below" />
       </svg>
-      {node.words}
+      <Text value={node.words} />
     </li>
   {/each}
 </ul>

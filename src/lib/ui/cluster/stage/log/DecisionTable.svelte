@@ -2,6 +2,7 @@
   import type { ComponentProps } from 'svelte';
   import { eraColour } from '#ui/base/kit/colours.ts';
   import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { instanceRows } from '#ui/cluster/model/instances.ts';
   import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import LogTable from './LogTable.svelte';
@@ -24,10 +25,10 @@
     <table class="small" style:--columns={seats.length}>
       <thead>
         <tr>
-          <th scope="col"><span class="unseen">{terms.entry}</span>#</th>
+          <th scope="col"><span class="unseen"><Text value={terms.entry} /></span>#</th>
           {#each seats as { id, name, liar, stale } (id)}
             <th scope="col" class:soft={stale}>
-              {name}{#if liar}<span class="tone-fail">, lies</span>{/if}
+              <Text value={name} />{#if liar}<span class="tone-fail">, lies</span>{/if}
             </th>
           {/each}
         </tr>
@@ -36,7 +37,7 @@
         {#each instanceRows(seats, rowsMax) as { instance, cells, isSplit } (instance)}
           <tr>
             <th class="number" scope="row">
-              {instance}{#if isSplit}<span class="note tone-fail">differ</span>{/if}
+              <Text value={instance} />{#if isSplit}<span class="note tone-fail">differ</span>{/if}
             </th>
             {#each cells as cell, i (i)}
               <td>
@@ -44,22 +45,22 @@
                   {@const { input, decision, phase } = cell}
                   <span class="cell" class:decided={decision !== null}>
                     <b class="number" style:background={eraColour(phase, terms.firstEra)}>
-                      <span class="unseen">{terms.era}</span>
-                      {terms.eraMark(phase)}
+                      <span class="unseen"><Text value={terms.era} /></span>
+                      <Text value={terms.eraMark(phase)} />
                     </b>
                     <span class="word">
-                      {decision === null ? 'open' : instances.values[decision]}
+                      <Text value={decision === null ? 'open' : instances.values[decision]} />
                     </span>
                   </span>
                   {#if input !== null}
-                    <span class="note soft">input: {instances.values[input]}</span>
+                    <span class="note soft"><Text value="input: {instances.values[input]}" /></span>
                   {/if}
                 {/if}
               </td>
             {/each}
           </tr>
         {:else}
-          <tr><td class="soft" colspan={seats.length + 1}>{terms.emptyLog}</td></tr>
+          <tr><td class="soft" colspan={seats.length + 1}><Text value={terms.emptyLog} /></td></tr>
         {/each}
       </tbody>
     </table>

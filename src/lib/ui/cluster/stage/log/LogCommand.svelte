@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { EntrySummary } from '#protocols/shared/contract/summary.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import { typedText, moreText } from '#ui/cluster/model/batch-text.ts';
   import type { ShownValue } from '#ui/cluster/model/values.ts';
   import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
@@ -14,7 +15,9 @@
   const room = roomProtocol();
 </script>
 
-{#if versions.length > 1}<b class="tone-unknown">{versions.length} versions</b>{/if}
+{#if versions.length > 1}<b class="tone-unknown">
+    <Text value="{versions.length} versions" />
+  </b>{/if}
 {#each versions as { batch }, i (i)}
   {@const value = values[i]}
   <p>
@@ -26,9 +29,9 @@
     <span>
       {#if batch.command}
         <code translate="no">{typedText(batch.command)}</code>
-        {#if batch.more}<span class="soft">{moreText(batch)}</span>{/if}
+        {#if batch.more}<span class="soft"><Text value={moreText(batch)} /></span>{/if}
       {:else}
-        <span class="soft">{batch.label || room.screen.terms.noop}</span>
+        <span class="soft"><Text value={batch.label || room.screen.terms.noop} /></span>
       {/if}
     </span>
   </p>

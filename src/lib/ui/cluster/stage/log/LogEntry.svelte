@@ -7,6 +7,7 @@
   import { firstWith, holds } from '#ui/cluster/time/run.ts';
   import { getLookBack } from '#ui/cluster/time/context.ts';
   import { duration } from '#ui/base/kit/words/durations.ts';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** One entry of one log: its term, in a box that is filled once this replica committed it, and dashed before. */
   interface Props {
@@ -46,18 +47,20 @@
     {#if value}<span class="value" translate="no" style:background={value.colour}>
         {value.name}
       </span>{/if}
-    <span class="unseen">{cell.committed ? words.done : `not ${words.done}`}</span>
+    <span class="unseen"><Text value={cell.committed ? words.done : `not ${words.done}`} /></span>
   </button>
   {#if removedAfterMs !== undefined}
-    <span class="later">removed {duration(removedAfterMs)} later</span>
+    <span class="later"><Text value="removed {duration(removedAfterMs)} later" /></span>
   {/if}
 {:else if cell.kind === 'older'}
   <span class="entry older" class:committed={cell.committed} class:unstored={notStored !== null}>
-    <span class="unseen">{cell.committed ? words.done : `not ${words.done}`}</span>
+    <span class="unseen"><Text value={cell.committed ? words.done : `not ${words.done}`} /></span>
   </span>
 {/if}
 {#if notStored !== null}
-  <span class="later">{notStored === 'only in memory' ? 'not on disk' : 'lost'}</span>
+  <span class="later">
+    <Text value={notStored === 'only in memory' ? 'not on disk' : 'lost'} />
+  </span>
 {/if}
 
 <style>

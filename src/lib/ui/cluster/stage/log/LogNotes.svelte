@@ -2,6 +2,7 @@
   import type { SeatView } from '#ui/cluster/model/seat.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import Why from '#ui/base/kit/glossary/Why.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import { whyTwice } from '#ui/cluster/model/reasons.ts';
   import { notStoredAt, twiceIn } from './logs.ts';
@@ -30,7 +31,8 @@
       />{/if}
     {#if twice}
       {@const about = `“${twice}” stands here more than once`}
-      {about}. <Why {about} why={whyTwice} />
+      <Text value="{about}." />
+      <Why {about} why={whyTwice} />
     {/if}
   </p>
 {/if}

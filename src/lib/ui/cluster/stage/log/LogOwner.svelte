@@ -3,6 +3,7 @@
   import Icon from '#ui/base/kit/Icon.svelte';
   import { conditionWords } from '#ui/cluster/model/seat-words.ts';
   import { duration } from '#ui/base/kit/words/durations.ts';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** The head of one log: whose it is, and why it stands still or is out of sight, if it does. */
   interface Props {
@@ -25,13 +26,16 @@
     <span class="name ellipsis" class:mine={seat.mine} translate="no">{seat.name}</span>
   </span>
   {#if heardLaterMs > 0}
-    <span class="note"><Icon name="clock" size={11} /> {duration(heardLaterMs)} later</span>
+    <span class="note">
+      <Icon name="clock" size={11} />
+      <Text value="{duration(heardLaterMs)} later" />
+    </span>
   {:else if isOut}
-    <b class="note tone-unknown">{conditionWords[condition]}</b>
+    <b class="note tone-unknown"><Text value={conditionWords[condition]} /></b>
   {:else if stale}
-    <span class="note">{slow ? 'slow' : 'stale'}</span>
+    <span class="note"><Text value={slow ? 'slow' : 'stale'} /></span>
   {:else if summary && summary.lastIndex < first - 1}
-    <span class="note">at {summary.lastIndex}</span>
+    <span class="note"><Text value="at {summary.lastIndex}" /></span>
   {/if}
 </span>
 

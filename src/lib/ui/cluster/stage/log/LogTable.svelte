@@ -12,6 +12,7 @@
   import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
   import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import { watchWidth } from '#ui/base/kit/width.ts';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** One row for each index, newest at the bottom: its command, and a cell for each replica that holds it. */
   interface Props {
@@ -74,7 +75,9 @@
     >
       <thead>
         <tr>
-          <th class="index" scope="col"><span class="unseen">{words.entry}</span>#</th>
+          <th class="index" scope="col">
+            <span class="unseen"><Text value={words.entry} /></span>#
+          </th>
           <th class="command" scope="col">command</th>
           {#each seats as seat (seat.id)}
             <th class="cell" scope="col" class:stale={seat.stale}>
@@ -88,7 +91,7 @@
         {#each rows as row (row.index % height)}
           {@const values = valuesIn(row, { charactersMax, empty: words.noop })}
           <tr>
-            <th class="index number" scope="row">{row.index}</th>
+            <th class="index number" translate="no" scope="row">{row.index}</th>
             <td class="command"><LogCommand versions={row.versions} {values} /></td>
             {#each seats as seat, i (seat.id)}
               {@const cell = row.cells[i] ?? { kind: 'none' }}
@@ -107,7 +110,9 @@
             {/each}
           </tr>
         {:else}
-          <tr><td class="empty soft" colspan={seats.length + 2}>{words.emptyLog}</td></tr>
+          <tr>
+            <td class="empty soft" colspan={seats.length + 2}><Text value={words.emptyLog} /></td>
+          </tr>
         {/each}
       </tbody>
     </table>

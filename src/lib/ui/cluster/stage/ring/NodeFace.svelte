@@ -91,7 +91,9 @@
     <path class="tick" d="M{(quorum - 0.5) * step} -6V6" />
   </g>
 {:else if candidate && radius >= 14}
-  <text y={radius * 0.5} font-size={Math.max(7, radius * 0.5)}>{votes}/{quorum}</text>
+  <text translate="no" y={radius * 0.5} font-size={Math.max(7, radius * 0.5)}>
+    {votes}/{quorum}
+  </text>
 {/if}
 
 {#if sign && !isByHand && !(gone && radius >= 14)}
@@ -104,7 +106,7 @@
 {#if seat.waiting}
   <g transform="translate({radius * 0.85} {-radius * 0.74}) scale({Math.max(0.85, radius / 30)})">
     <circle class="badge waiting" r="12" />
-    <text class="you" font-size="14">{seat.waiting > 9 ? '9+' : seat.waiting}</text>
+    <text class="you" translate="no" font-size="14">{seat.waiting > 9 ? '9+' : seat.waiting}</text>
   </g>
 {/if}
 

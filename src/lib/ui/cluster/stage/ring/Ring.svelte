@@ -12,6 +12,7 @@
   import { getLookBack } from '#ui/cluster/time/context.ts';
   import { clusterSentence, devicesSentence } from '../words.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** The replicas of the epoch in a ring, as this screen knows them, and the messages between them. */
   interface Props {
@@ -104,8 +105,8 @@
   </div>
   <p class="caption number small soft">
     <Explained text={said} />
-    {#if cuts}<span class="cut">{cuts}.</span>{/if}
-    {#if devices}<span class="devices">{devices}</span>{/if}
+    {#if cuts}<span class="cut"><Text value="{cuts}." /></span>{/if}
+    {#if devices}<span class="devices"><Text value={devices} /></span>{/if}
   </p>
 </div>
 

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import { type SeatView, isUnheard, isLeading } from '#ui/cluster/model/seat.ts';
   import type { LabelStyle, RingPosition } from './geometry.ts';
   import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
@@ -77,7 +78,9 @@
   style:max-width="{room}px"
   style:transform="translate({x}px, {y}px) translate({hangX}%, {hangY}%)"
 >
-  <span class="name" class:mine={seat.mine}>{seat.name}{seat.mine && !beside ? ' · you' : ''}</span>
+  <span class="name" class:mine={seat.mine}>
+    <Text value="{seat.name}{seat.mine && !beside ? ' · you' : ''}" />
+  </span>
   <!-- With many names, a plain follower needs no text. -->
   {#if !beside || seat.liar || words !== protocol.screen.terms.roles.follower}
     <span
@@ -86,8 +89,10 @@
       class:whole={seat.liar !== null || seat.slow !== null || seat.heardLaterMs > 0}
       class:leader={leads}
     >
-      {#if seat.liar}<strong class="tone-fail">{liarWords[seat.liar]}{words && ','}</strong>{/if}
-      {words}
+      {#if seat.liar}<strong class="tone-fail">
+          <Text value="{liarWords[seat.liar]}{words && ','}" />
+        </strong>{/if}
+      <Text value={words} />
     </span>
   {/if}
 </div>

@@ -5,6 +5,7 @@
   import CommandFields from './CommandFields.svelte';
   import { helpFor, parseCommand, quickFor, usageOf } from './commands.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** The client of this tab: sends commands, typed as a line or in fields. */
   interface Props {
@@ -52,7 +53,9 @@
         if (submit(line)) line = '';
       }}
     >
-      <label class="unseen" for="{id}-line">Command, for example {usageOf('put')}</label>
+      <label class="unseen" for="{id}-line">
+        <Text value="Command, for example {usageOf('put')}" />
+      </label>
       <input
         id="{id}-line"
         class="mono"
@@ -83,7 +86,9 @@
       disabled={disabledBecause !== null}
     />
   {/if}
-  <p id="{id}-problem" class="small problem" role="status">{disabledBecause ?? problem}</p>
+  <p id="{id}-problem" class="small problem" role="status">
+    {#if disabledBecause ?? problem}<Text value={disabledBecause ?? problem} />{/if}
+  </p>
   <div class="quick wrap tight">
     {#each quick as text (text)}
       <button
@@ -104,7 +109,7 @@
         problem = '';
       }}
     >
-      {way === 'line' ? 'Use fields' : 'Type a line'}
+      <Text value={way === 'line' ? 'Use fields' : 'Type a line'} />
     </button>
   </div>
 </div>

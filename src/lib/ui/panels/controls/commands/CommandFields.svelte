@@ -2,6 +2,7 @@
   import type { Served } from '#protocols/shared/contract/client.ts';
   import { definitionOf, fieldsOf, storeOps } from '#protocols/shared/contract/commands.ts';
   import type { ClientCommand } from '#runtime/controls/actions.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import { checked, commandFrom } from './commands.ts';
 
   /** The same commands as a form, easier on a phone: an operation and its fields. */
@@ -41,13 +42,13 @@
     <label for="{id}-op">Operation</label>
     <select id="{id}-op" bind:value={op} {disabled} data-command>
       {#each storeOps as name (name)}
-        <option value={name}>{definitionOf(name).title ?? name}</option>
+        <option value={name} translate="no">{definitionOf(name).title ?? name}</option>
       {/each}
     </select>
   </div>
   {#each fieldsOf(op) as { name, label } (name)}
     <div>
-      <label for="{id}-{name}">{label}</label>
+      <label for="{id}-{name}"><Text value={label} /></label>
       <input
         id="{id}-{name}"
         bind:value={texts[name]}
@@ -61,7 +62,9 @@
     <div>
       <label for="{id}-read">Served by</label>
       <select id="{id}-read" bind:value={read} {disabled}>
-        {#each ways as way (way)}<option value={way}>{wayWords[way]}</option>{/each}
+        {#each ways as way (way)}
+          {#key wayWords[way]}<option value={way}>{wayWords[way]}</option>{/key}
+        {/each}
       </select>
     </div>
   {/if}

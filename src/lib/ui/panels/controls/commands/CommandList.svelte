@@ -6,6 +6,7 @@
   import { latency } from '#ui/base/kit/words/durations.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import Why from '#ui/base/kit/glossary/Why.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
 
   /** The result of each command, newest first. A command without an answer is “unknown”, not failed. */
   interface Props {
@@ -59,17 +60,21 @@
           >
             <code translate="no">{command.text}</code>
           </button>
-          <span class="small state {tones[command.state]}">{words[command.state]}</span>
+          <span class="small state {tones[command.state]}">
+            <Text value={words[command.state]} />
+          </span>
           <span class="small outcome">
-            {outcome(command)}
+            <Text value={outcome(command)} />
             {#if command.state === 'waiting'}<Why
                 about="“{command.text}” has no answer yet"
                 why={whyWaiting}
               />{/if}
           </span>
           <span class="small soft number where">
-            {#if command.index !== null}{room.screen.terms.position(command.index)}{/if}
-            {#if command.latencyMs !== null}<b>{latency(command.latencyMs)}</b>{/if}
+            {#if command.index !== null}<Text
+                value={room.screen.terms.position(command.index)}
+              />{/if}
+            {#if command.latencyMs !== null}<b><Text value={latency(command.latencyMs)} /></b>{/if}
           </span>
           {#if command.served !== ''}<span class="small soft served">
               <Explained text={command.served} />

@@ -8,6 +8,7 @@
   import Choice from '#ui/base/kit/Choice.svelte';
   import { clock as timeOfDay } from '#ui/base/kit/words/durations.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { offsetWords, rateWords } from '#ui/cluster/model/seat-words.ts';
   import { clockForecast } from './clock-forecast.ts';
   import type { ChoiceProps } from '../view.ts';
@@ -64,7 +65,7 @@
   type="button"
   onclick={() => perform({ type: 'setDevice', device: { clock } })}
 >
-  {label}
+  <Text value={label} />
 </button>
 
 <style>

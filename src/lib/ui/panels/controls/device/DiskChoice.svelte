@@ -3,6 +3,7 @@
   import Choice from '#ui/base/kit/Choice.svelte';
   import ConfirmButton from '#ui/base/kit/ConfirmButton.svelte';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { writeTime } from '#ui/cluster/model/seat-words.ts';
   import { diskForecast } from './disk-forecast.ts';
   import type { ChoiceProps } from '../view.ts';
@@ -44,9 +45,12 @@
   {/if}
   <p class="small" role="status">
     {#if refusal !== null}
-      {kind === 'Wiped' ? `This disk cannot be wiped. ${refusal}` : refusal}
+      <Text value={kind === 'Wiped' ? `This disk cannot be wiped. ${refusal}` : refusal} />
     {:else if kind === 'Wiped'}
-      Your replica stops, and loses its log and its key. With the old key, it could vote twice.
+      <Text
+        value="Your replica stops, and loses its log and its key. With the old key, it could vote
+        twice."
+      />
       <strong>You come back as a newcomer, and watch until the next epoch.</strong>
     {:else}
       {@const { effect, outcome, isSafe } = diskForecast(disk, view, seat)}
@@ -66,7 +70,7 @@
       type="button"
       onclick={() => perform({ type: 'setDevice', device: { disk } })}
     >
-      {kind === 'Slow' ? 'Make my disk slow' : 'Make my disk lie'}
+      <Text value={kind === 'Slow' ? 'Make my disk slow' : 'Make my disk lie'} />
     </button>
   {/if}
 </div>

@@ -6,6 +6,7 @@
 
 <script lang="ts">
   import { count } from '#ui/base/kit/words/amounts.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import { isGone, type SeatView } from '#ui/cluster/model/seat.ts';
 
   /** The writes that a lying disk keeps in memory, as a tray that fills. A crash tips it over. */
@@ -31,7 +32,7 @@
       {/each}
     </g>
   </svg>
-  <p><strong>{words[0]}</strong> {words[1]}</p>
+  <p><strong><Text value={words[0]} /></strong> <Text value={words[1]} /></p>
 </div>
 
 <style>

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import { liveClock } from '#ui/cluster/time/clock.ts';
   import type { SeatView } from '#ui/cluster/model/seat.ts';
   import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
@@ -23,8 +24,8 @@
       <svg viewBox="-32 -41 64 66" width="64" height="66">
         <RingNode {...node} {seat} {quorum} {onOpen} voters={seats.length} clock={liveClock} />
       </svg>
-      <strong class:mine={seat.mine}>{seat.name}</strong>
-      <span class="soft">{standing(seat, room.screen.terms)}</span>
+      <strong translate="no" class:mine={seat.mine}>{seat.name}</strong>
+      <span class="soft"><Text value={standing(seat, room.screen.terms)} /></span>
     </li>
   {/each}
 </ul>

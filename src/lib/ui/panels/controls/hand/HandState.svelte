@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
   import { eraColour } from '#ui/base/kit/colours.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import { batchText } from '#ui/cluster/model/batch-text.ts';
   import type { SeatView } from '#ui/cluster/model/seat.ts';
   import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
@@ -25,13 +26,15 @@
       title={batchText(batch)}
       aria-hidden="true"
     >
-      {words.eraMark(term)}
+      <Text value={words.eraMark(term)} />
     </b>
   {/each}
-  {reach(summary, words)}
+  <Text value={reach(summary, words)} />
 </p>
 {#if words.votedFor !== null}
-  <p class="small soft number">Vote in {words.era} {summary.term}: <strong>{vote}</strong></p>
+  <p class="small soft number">
+    <Text value="Vote in {words.era} {summary.term}:" /> <strong><Text value={vote} /></strong>
+  </p>
 {/if}
 
 <style>

@@ -2,6 +2,7 @@
   import type { SeatView } from '#ui/cluster/model/seat.ts';
   import type { HandStep } from '#runtime/tab/replica/waiting.ts';
   import { count } from '#ui/base/kit/words/amounts.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import HandState from './HandState.svelte';
   import WaitingList from './WaitingList.svelte';
@@ -29,9 +30,9 @@
 
 <section aria-label="Waiting for you">
   <header>
-    <h2>Waiting for {name}</h2>
+    <h2><Text value="Waiting for {name}" /></h2>
     <p class="small soft number" role="status">
-      {count(waiting.total, 'message')}, {count(waiting.timers.length, 'timer')}
+      <Text value="{count(waiting.total, 'message')}, {count(waiting.timers.length, 'timer')}" />
     </p>
   </header>
   {#if seat?.summary}<HandState summary={seat.summary} {seats} />{/if}
@@ -40,19 +41,23 @@
       {#if ids.length === 0}
         <p class="none small soft">
           {#if !seat}
-            You have no seat{room.screen.instances ? '' : ', but you can send a command'}.
+            <Text
+              value="You have no seat{room.screen.instances ? '' : ', but you can send a command'}."
+            />
           {:else if seat.condition !== 'frozen'}
-            Your replica does not run.
+            <Text value="Your replica does not run." />
           {:else}
-            No message waits. {room.screen.instances ? 'Look' : 'Send a command, or look'} at the ring:
-            a number at a replica counts its waiting messages.
+            <Text
+              value="No message waits. {room.screen.instances ? 'Look' : 'Send a command, or look'}
+              at the ring: a number at a replica counts its waiting messages."
+            />
           {/if}
         </p>
       {:else if ids.length > 1}
         <p class="row spread small">
           <span class="soft">You choose the order. No step can be undone.</span>
           <button type="button" onclick={() => perform({ type: 'deliver', ids })}>
-            Deliver all {ids.length}
+            <Text value="Deliver all {ids.length}" />
           </button>
         </p>
       {/if}

@@ -4,6 +4,7 @@
   import { eraColour } from '#ui/base/kit/colours.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import type { IconName } from '#ui/base/kit/icons.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import type { MessageFault, WaitingView } from './waiting.ts';
 
@@ -53,8 +54,8 @@
         title={text}
         onclick={() => toggle(id)}
       >
-        {title}{isHeld ? ' (held)' : ''}
-        <span class="soft number" class:ellipsis={!isOpen}>{text}</span>
+        <Text value="{title}{isHeld ? ' (held)' : ''}" />
+        <span class="soft number" class:ellipsis={!isOpen}><Text value={text} /></span>
       </button>
       <button
         class="primary"
@@ -79,7 +80,7 @@
       {/each}
     </li>
   {/each}
-  {#if notShown > 0}<li class="soft">and {notShown} more</li>{/if}
+  {#if notShown > 0}<li class="soft"><Text value="and {notShown} more" /></li>{/if}
 </ul>
 {@render children?.()}
 <div class="timers small">
@@ -90,8 +91,8 @@
       aria-describedby="{listId}-{i}"
       onclick={() => onStep(timer.expire)}
     >
-      {timer.does}
-      <span id="{listId}-{i}" class="number soft">{timer.note}</span>
+      <Text value={timer.does} />
+      <span id="{listId}-{i}" class="number soft"><Text value={timer.note} /></span>
     </button>
   {/each}
 </div>

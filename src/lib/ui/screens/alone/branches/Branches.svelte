@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import { branchTreeOf, type BranchNode } from './branches.ts';
   import type { World } from '../world.svelte.ts';
 
@@ -18,16 +19,16 @@
 {#snippet node({ name, branch, children }: BranchNode)}
   <li>
     {#if branch === null}
-      <p class="soft">{name}</p>
+      <p class="soft"><Text value={name} /></p>
       <ul>
         {#each children as child, i (i)}{@render node(child)}{/each}
       </ul>
     {:else}
       {@const isShown = branch === world.branch.number}
       <button class="quiet" type="button" aria-current={isShown} onclick={() => world.goTo(branch)}>
-        <b class="number">{branch}</b>
+        <b class="number"><Text value={branch} /></b>
         <span>
-          {name}
+          <Text value={name} />
           {#if isShown}<span class="soft">(you are here)</span>{/if}
         </span>
       </button>

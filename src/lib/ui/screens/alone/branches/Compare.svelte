@@ -4,6 +4,7 @@
   import { simulatedPicture } from '../picture.ts';
   import type { World } from '../world.svelte.ts';
   import Choice from '#ui/base/kit/Choice.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import DecisionTable from '#ui/cluster/stage/log/DecisionTable.svelte';
   import { clusterSentence } from '#ui/cluster/stage/words.ts';
@@ -54,8 +55,8 @@
         {@const { seats } = simulatedPicture(timeline.last, world.cast)}
         {@const lines = timeline.run.events.filter(({ moment }) => moment >= parting)}
         <section aria-label="Branch {number}" style:order={number}>
-          <h3>The end of branch {number}</h3>
-          <p>{clusterSentence(seats, room.screen)}</p>
+          <h3><Text value="The end of branch {number}" /></h3>
+          <p><Text value={clusterSentence(seats, room.screen)} /></p>
           <div>
             <DecisionTable {seats} rowsMax={8} label="{room.screen.terms.logs}, ending {number}" />
           </div>
@@ -69,7 +70,7 @@
           <h3>Since they parted</h3>
           <ol class="small">
             {#each lines as { id, text, tone } (id)}
-              <li class:tone-fail={tone === 'warning'}>{text}</li>
+              <li class:tone-fail={tone === 'warning'}><Text value={text} /></li>
             {:else}
               <li class="soft">Nothing has happened.</li>
             {/each}
@@ -78,7 +79,7 @@
       {/each}
     </div>
   {:catch error}
-    <p role="alert">{error.message}</p>
+    <p role="alert"><Text value={error.message} /></p>
   {/await}
 </div>
 

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { whatDecided, type DecisiveEvent } from './decided.ts';
   import type { Timeline } from '../timeline.ts';
   import type { World } from '../world.svelte.ts';
@@ -33,7 +34,7 @@
 
 {#if decision}
   {@const { at, text } = decision}
-  <p role="status">{text}</p>
+  <p role="status"><Text value={text} /></p>
   <p class="small soft">
     Each tested future ends the faults, and lets another replica act first. This is a test, not a
     proof.

@@ -2,6 +2,7 @@
   import { tick } from 'svelte';
   import type { ScriptAction } from '#protocols/shared/checking/schedule.ts';
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import { waitingAtMachine } from './waiting.ts';
   import type { World } from '../world.svelte.ts';
   import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
@@ -35,7 +36,7 @@
     <header class="small">
       <h2>
         Replicas
-        <span>number: {terms.era}</span>
+        <span><Text value="number: {terms.era}" /></span>
       </h2>
       <div class="row tight">
         <h2>Messages</h2>

@@ -8,6 +8,7 @@
   import { isCutOff } from '../controls.ts';
   import type { World } from '../world.svelte.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import { seatSentence } from '#ui/cluster/stage/words.ts';
   import { standing } from '#ui/cluster/model/seat-words.ts';
@@ -63,9 +64,12 @@
     onclick={() => onOpen(seat.id)}
   >
     {#if isLeading(seat)}<Icon name="crown" size={14} />{/if}
-    {summary ? terms.eraMark(eraOf(summary)) : '–'}
+    <Text value={summary ? terms.eraMark(eraOf(summary)) : '–'} />
   </button>
-  <p><strong>{seat.name}</strong> <span class="soft">{notes.filter(Boolean).join(', ')}</span></p>
+  <p>
+    <strong translate="no">{seat.name}</strong>
+    <span class="soft"><Text value={notes.filter(Boolean).join(', ')} /></span>
+  </p>
   {#if instances}
     <span>
       {#if open?.wantsInput}{#each bits as value (value)}
@@ -79,7 +83,7 @@
                 operation: { type: 'propose', instance: open.instance, value },
               })}
           >
-            {instances.values[value]}
+            <Text value={instances.values[value]} />
           </button>
         {/each}{/if}
     </span>
@@ -89,11 +93,11 @@
       disabled={condition !== 'running'}
       onclick={() => perform({ type: 'send', command: { op: 'put', key: 'x', value } })}
     >
-      Write {value}
+      <Text value="Write {value}" />
     </button>
   {/if}
   <button type="button" disabled={condition === 'wiped'} onclick={onToggle}>
-    {toggle.label}
+    <Text value={toggle.label} />
   </button>
 </div>
 

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import { apiGuide } from './api-guide.ts';
   import WithCode from './WithCode.svelte';
 </script>
@@ -6,7 +7,7 @@
 <div class="guide stack">
   {#each apiGuide as { title, items } (title)}
     <section class="stack">
-      <h2>{title}</h2>
+      <h2><Text value={title} /></h2>
       <dl>
         {#each items as [code, meaning] (code)}
           <dt><code translate="no">{code}</code></dt>

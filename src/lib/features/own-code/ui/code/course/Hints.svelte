@@ -1,5 +1,6 @@
 <script lang="ts">
   import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import WithCode from './WithCode.svelte';
 
   /** One hint at a time, so that nobody sees more than they asked for. */
@@ -32,7 +33,7 @@
 
 <div class="row tight">
   <p class="small" role="status">
-    {#if hint}<strong>{hint.title}.</strong> <WithCode text={hint.text} />{/if}
+    {#if hint}<strong><Text value="{hint.title}." /></strong> <WithCode text={hint.text} />{/if}
   </p>
   {@render turn(-1, 'Previous hint')}
   {@render turn(1, 'Next hint')}

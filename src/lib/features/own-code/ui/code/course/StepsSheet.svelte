@@ -2,6 +2,7 @@
   import type { StageNumber } from '#features/own-code/judge/run.ts';
   import ConfirmButton from '#ui/base/kit/ConfirmButton.svelte';
   import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { skeletonOf } from './skeleton.ts';
   import { stageTexts } from './stages.ts';
   import { missingSteps, skeletonSteps, withSteps } from './steps.ts';
@@ -32,10 +33,10 @@
   <ol class="stack">
     {#each skeletonSteps(stage) as { number, place, text } (number)}
       <li>
-        <strong class="number">{number}</strong>
+        <strong class="number"><Text value={number} /></strong>
         <p>
           {#if place}<code class="soft" translate="no">{place}:</code>{/if}
-          {text}
+          <Text value={text} />
         </p>
       </li>
     {/each}
@@ -46,9 +47,11 @@
         Add these steps to my file
       </button>
       <p class="small soft">
-        {hasAll
-          ? 'Your file has these steps already.'
-          : 'They become comments in your functions, in place of earlier steps. Your code stays as it is.'}
+        <Text
+          value={hasAll
+            ? 'Your file has these steps already.'
+            : 'They become comments in your functions, in place of earlier steps. Your code stays as it is.'}
+        />
       </p>
     </div>
     <div class="stack tight">
@@ -58,10 +61,12 @@
         onConfirm={replace}
       />
       <p class="small soft">
-        {stage === 1
-          ? 'A new file with these steps replaces yours.'
-          : 'A new file replaces yours. It solves the earlier stages, and has these steps.'}
-        Your text stays under “Earlier texts”.
+        <Text
+          value="{stage === 1
+            ? 'A new file with these steps replaces yours.'
+            : 'A new file replaces yours. It solves the earlier stages, and has these steps.'}
+          Your text stays under “Earlier texts”."
+        />
       </p>
     </div>
   </div>

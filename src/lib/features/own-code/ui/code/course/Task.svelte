@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import type { RuleId } from '#features/own-code/judge/rules.ts';
   import type { StageNumber } from '#features/own-code/judge/run.ts';
   import Hints from './Hints.svelte';
@@ -31,9 +32,11 @@
 <section aria-label="Task">
   <div class="task">
     <p>
-      <strong>Stage {stage}.</strong>
+      <strong><Text value="Stage {stage}." /></strong>
       <WithCode text={task} />
-      <a class="soft" href={raftPaperUrl} target="_blank" rel="noreferrer">Raft paper, {section}</a>
+      <a class="soft" href={raftPaperUrl} target="_blank" rel="noreferrer">
+        <Text value="Raft paper, {section}" />
+      </a>
     </p>
     <div class="help">
       <button class="compact" type="button" aria-haspopup="dialog" onclick={showSteps}>
@@ -45,7 +48,7 @@
         aria-expanded={hasHints}
         onclick={() => (hasHints = !hasHints)}
       >
-        {hasHints ? 'Hide hints' : 'Give me a hint'}
+        <Text value={hasHints ? 'Hide hints' : 'Give me a hint'} />
       </button>
     </div>
     {#if hasHints}

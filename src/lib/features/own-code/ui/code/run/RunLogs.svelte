@@ -2,6 +2,7 @@
   import { sharedLength } from '#features/own-code/judge/checks/call.ts';
   import { eraColour } from '#ui/base/kit/colours.ts';
   import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import type { RunFrame } from './frames.ts';
 
   /** All logs after a step. An entry shows its term. */
@@ -32,7 +33,7 @@
       <thead>
         <tr>
           <th scope="row">Index</th>
-          {#each indices as index (index)}<th scope="col">{index}</th>{/each}
+          {#each indices as index (index)}<th scope="col"><Text value={index} /></th>{/each}
         </tr>
       </thead>
       <tbody>

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { eraColour } from '#ui/base/kit/colours.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import { ringOf } from '#ui/cluster/scene/layout.ts';
   import SceneDisc from '#ui/cluster/scene/SceneDisc.svelte';
   import { arrowsOf, type RunArrow } from './arrows.ts';
@@ -94,7 +95,7 @@
           }}
         />
       </span>
-      <span class="name"><strong translate="no">S{i + 1}</strong> {role}</span>
+      <span class="name"><strong translate="no">S{i + 1}</strong> <Text value={role} /></span>
       {#if cutOff.includes(i + 1)}<span class="name tone-fail">cut off</span>{/if}
     </div>
   {/each}

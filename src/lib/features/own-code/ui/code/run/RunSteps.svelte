@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import type { RunFrame } from './frames.ts';
   import { stepWords } from './words.ts';
 
@@ -34,10 +35,10 @@
         tabindex={number === current ? 0 : -1}
         onclick={() => onShow(number)}
       >
-        <span class="number soft">{number}</span>
+        <span class="number soft"><Text value={number} /></span>
         <span>
-          {cause}
-          <span class="effect">{effect}</span>
+          <Text value={cause} />
+          <span class="effect"><Text value={effect} /></span>
           {#if failure}<span class="unseen">This step breaks a rule.</span>{/if}
         </span>
       </button>

@@ -6,6 +6,7 @@
   import type { IconName } from '#ui/base/kit/icons.ts';
   import { timeAction } from '#ui/base/kit/keys.ts';
   import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { framesOf } from './frames.ts';
   import { errorMarks, lineMarksOf } from './marks.ts';
   import RunLogs from './RunLogs.svelte';
@@ -74,7 +75,9 @@
 </script>
 
 {#snippet tool(icon: IconName, word: string, key: string, onclick: () => void)}
-  <button class="tool" type="button" title={key} {onclick}><Icon name={icon} />{word}</button>
+  <button class="tool" type="button" title={key} {onclick}>
+    <Icon name={icon} /><Text value={word} />
+  </button>
 {/snippet}
 
 {#if frame}
@@ -100,8 +103,9 @@
           {@render tool('last', 'End', 'End', () => show(last))}
         </div>
         <p class="small number" role="status">
-          <strong>Step {current}</strong> of {last}
-          <span class="unseen">{cause} {effect}</span>
+          <strong><Text value="Step {current}" /></strong>
+          <Text value="of {last}" />
+          <span class="unseen"><Text value="{cause} {effect}" /></span>
         </p>
         <RunStrip {frames} {current} onShow={show} />
         <button class="quiet compact" type="button" onclick={onLink}>

@@ -2,6 +2,7 @@
   import type { FilmMessage } from '#features/own-code/judge/film.ts';
   import { judgeRules } from '#features/own-code/judge/rules.ts';
   import { latency } from '#ui/base/kit/words/durations.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import { actorOf, type RunFrame } from './frames.ts';
   import { diskRows, messageFields } from './values.ts';
   import { lineRanges, sentGroups } from './words.ts';
@@ -34,7 +35,9 @@
 <dl>
   {#if rule}
     <dt class="tone-fail">Rule</dt>
-    <dd class="tone-fail">{rule.text} {rule.section ? `(${rule.section})` : ''}</dd>
+    <dd class="tone-fail">
+      <Text value="{rule.text} {rule.section ? `(${rule.section})` : ''}" />
+    </dd>
   {/if}
   {#if prints.length > 0}
     <dt>Printed</dt>
@@ -44,12 +47,13 @@
   {/if}
   {#if cause.type === 'timer' && cause.names.length > 0}
     <dt>Waited</dt>
-    <dd>{latency(cause.waitedMs)}</dd>
+    <dd><Text value={latency(cause.waitedMs)} /></dd>
   {:else if cause.type === 'message'}
     {@const { from, message, sentIn } = cause.arrived}
     <dt>Got</dt>
     <dd>
-      <strong translate="no">{message.type}</strong> from S{from}, sent in step {sentIn + 1}
+      <strong translate="no">{message.type}</strong>
+      <Text value="from S{from}, sent in step {sentIn + 1}" />
       {@render fields(message)}
       {#if cause.entriesLeftOff > 0}
         <p class="soft">
@@ -71,25 +75,30 @@
   {/if}
   {#each sent as { message, receivers }, i (i)}
     <dt>Sent</dt>
-    <dd><strong translate="no">{message.type}</strong> {receivers} {@render fields(message)}</dd>
+    <dd>
+      <strong translate="no">{message.type}</strong>
+      <Text value={receivers} />
+      {@render fields(message)}
+    </dd>
   {/each}
   {#if replica === null}
     {#each replicas as { role, term, leader, committed, timers }, i (i)}
       <dt translate="no">S{i + 1}</dt>
       <dd>
-        {role} in term {term}{role === 'follower' && leader !== null
-          ? `, follows S${leader}`
-          : ''}{committed > 0 ? `, has committed ${committed}` : ''}{timers.length === 0
-          ? ', has no timer'
-          : ''}
+        <Text
+          value="{role} in term
+          {term}{role === 'follower' && leader !== null ? `, follows S${leader}` : ''}{committed > 0
+            ? `, has committed ${committed}`
+            : ''}{timers.length === 0 ? ', has no timer' : ''}"
+        />
       </dd>
     {/each}
   {:else}
     <dt>Timers</dt>
-    <dd>{timerWords}</dd>
+    <dd><Text value={timerWords} /></dd>
     {#if lines.length > 0}
       <dt>Lines</dt>
-      <dd>{lineRanges(lines)}</dd>
+      <dd><Text value={lineRanges(lines)} /></dd>
     {/if}
     {#if frame.failure && prints.length === 0}
       <dt>Printed</dt>

@@ -3,6 +3,7 @@
   import { agendas } from '#features/workshop/lessons/content/index.ts';
   import { count, lastSeenWords } from '#ui/base/kit/words/amounts.ts';
   import ConfirmButton from '#ui/base/kit/ConfirmButton.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { agendaTitle, totalMinutes } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
   import {
     dropAgenda,
@@ -43,7 +44,7 @@
             isForeign: false,
           })}
       >
-        {`Begin with the workshop of ${minutes} minutes`}
+        <Text value="Begin with the workshop of {minutes} minutes" />
       </button>
     {/each}
   </section>
@@ -58,9 +59,17 @@
       {#each kept as { id, agenda, isForeign, changedAt } (id)}
         <li class="listed">
           <div>
-            <bdi id="agenda-{id}"><a href={editorAddress(id)}>{agendaTitle(agenda)}</a></bdi>
+            <bdi id="agenda-{id}">
+              <a href={editorAddress(id)}><Text value={agendaTitle(agenda)} /></a>
+            </bdi>
             <span class="small soft">
-              {`${count(agenda.items.length, 'item')}, ${totalMinutes(agenda)} min · changed ${lastSeenWords(changedAt, Date.now())}${isForeign ? ' · from a link or a file' : ''}`}
+              <Text
+                value="{count(agenda.items.length, 'item')}, {totalMinutes(
+                  agenda,
+                )} min · changed {lastSeenWords(changedAt, Date.now())}{isForeign
+                  ? ' · from a link or a file'
+                  : ''}"
+              />
             </span>
           </div>
           <button

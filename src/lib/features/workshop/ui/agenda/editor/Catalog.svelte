@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { AgendaItem } from '#features/workshop/lessons/agenda.ts';
   import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { minutesOf, titleOf } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
   import { lessonGroups, matching, scenarioGroups } from './catalog.ts';
   import Facts from '../Facts.svelte';
@@ -32,21 +33,21 @@
       bind:value={query}
     />
     <button class="primary" type="button" onclick={onClose}>Done</button>
-    <p class="small soft" role="status">{said}</p>
+    <p class="small soft" role="status"><Text value={said} /></p>
   </div>
   {#await groups}
     <p role="status">Loading…</p>
   {:then all}
     {#each matching(all, query) as { title, entries } (title)}
-      <h3>{title}</h3>
+      <h3><Text value={title} /></h3>
       <ul>
         {#each entries as { item, facts } (item)}
           {@const times = timesOf(item)}
           <li class="with-button">
             <div>
-              <strong>{titleOf(item)}</strong>
+              <strong><Text value={titleOf(item)} /></strong>
               {#if times > 0}<span class="small tone-ok">
-                  {times > 1 ? `✓ added ${times} times` : '✓ added'}
+                  <Text value={times > 1 ? `✓ added ${times} times` : '✓ added'} />
                 </span>{/if}
               <Facts {facts} minutes={minutesOf(item)} />
             </div>

@@ -2,6 +2,7 @@
   import { tick } from 'svelte';
   import { agendaLimits, type AgendaItem } from '#features/workshop/lessons/agenda.ts';
   import { count } from '#ui/base/kit/words/amounts.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import { totalMinutes } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
   import ForeignNote from '#features/workshop/ui/lessons/agendas/ForeignNote.svelte';
   import Catalog from './Catalog.svelte';
@@ -51,7 +52,11 @@
       onChange={(title) => draft.rename(title)}
     />
     <div class="row wrap spread">
-      <h2>{`${count(agenda.items.length, 'item')}, ${count(totalMinutes(agenda), 'minute')}`}</h2>
+      <h2>
+        <Text
+          value="{count(agenda.items.length, 'item')}, {count(totalMinutes(agenda), 'minute')}"
+        />
+      </h2>
       {#if draft.isSaved}
         <p class="small soft">Saved in this browser at every change</p>
       {:else}
@@ -85,17 +90,19 @@
       </button>
     </div>
     <p class="small soft">
-      {#if disabled}{`An agenda has at most ${agendaLimits.itemsMax} items.`}{/if}
-      In a lesson, people guess and then cause a fault themselves. A scenario is simulated, and people
-      watch it. Questions and sentences are your own, in any language. Leave about ten minutes for joining
-      and for the end.
+      <Text
+        value="{disabled ? `An agenda has at most ${agendaLimits.itemsMax} items.` : ''} In a
+        lesson, people guess and then cause a fault themselves. A scenario is simulated, and people
+        watch it. Questions and sentences are your own, in any language. Leave about ten minutes
+        for joining and for the end."
+      />
     </p>
     <div
       class="said row spread"
       class:surface={draft.removed.length > 0}
       class:floating={draft.removed.length > 0}
     >
-      <p class="small ellipsis" role="status">{adding ? '' : draft.said}</p>
+      <p class="small ellipsis" role="status"><Text value={adding ? '' : draft.said} /></p>
       {#if draft.removed.length > 0}
         <button type="button" {disabled} bind:this={undoButton} onclick={undo}>
           Undo the removal

@@ -2,6 +2,7 @@
   import { tick, untrack } from 'svelte';
   import { agendaLimits, faultOf, type AgendaItem } from '#features/workshop/lessons/agenda.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { minutesOf, titleOf } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
   import type { AgendaDraft, DraftRow } from './draft.svelte.ts';
   import Facts from '../Facts.svelte';
@@ -53,9 +54,13 @@
   <div class="head">
     <div>
       <p class="small soft">
-        {`${number}. ${kindWords[item.type]} · ${minutesOf(item)} min${item.note ? ' · with a note' : ''}`}
+        <Text
+          value="{number}. {kindWords[item.type]} · {minutesOf(item)} min{item.note
+            ? ' · with a note'
+            : ''}"
+        />
       </p>
-      <h3 dir="auto">{titleOf(item)}</h3>
+      <h3 dir="auto"><Text value={titleOf(item)} /></h3>
     </div>
     <div class="row tight">
       <button
@@ -102,9 +107,9 @@
   {#if facts}<div><Facts {facts} /></div>{/if}
   <ItemProblem {item} />
   {#if warning !== ''}<p class="row small tone-unknown">
-      <Icon name="warning" size={16} />{warning}
+      <Icon name="warning" size={16} /><Text value={warning} />
     </p>{/if}
-  {#if fault !== '' && !isOpen}<p class="small tone-fail">{fault}</p>{/if}
+  {#if fault !== '' && !isOpen}<p class="small tone-fail"><Text value={fault} /></p>{/if}
   {#if isOpen}
     {#if item.type === 'question'}
       <QuestionFields {item} onChange={change} />

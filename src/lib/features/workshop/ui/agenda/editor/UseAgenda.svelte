@@ -7,6 +7,7 @@
   import { agendaFile, agendaLink } from '#features/workshop/ui/lessons/agendas/agenda-link.ts';
   import type { OpenedAgenda } from '#features/workshop/ui/lessons/agendas/kept-agendas.ts';
   import { sharedLink } from '#ui/base/share/iframe.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import { saveAs, startRoomWith } from '../actions.ts';
 
   /** Beside the editor: the room, the links, the handout and the file. An unfinished agenda can only be saved. */
@@ -29,7 +30,7 @@
 
 <section class="surface stack" aria-label="Use it">
   <h2>Use it</h2>
-  {#if disabled}<p class="small soft">{problem}</p>{/if}
+  {#if disabled}<p class="small soft"><Text value={problem} /></p>{/if}
   <button class="primary" type="button" {disabled} onclick={() => startRoomWith(opened)}>
     <Icon name="groups" />Start a room with it
   </button>

@@ -10,6 +10,7 @@
     totalMinutes,
   } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
   import Title from '#ui/base/site/Title.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import Facts from '../Facts.svelte';
   import { itemFacts, kindWords } from '../facts.ts';
   import { printedQuestions, withLetters } from './handout.ts';
@@ -42,51 +43,61 @@
       />
     {/if}
   {/snippet}
-  <h1 dir="auto">{agendaTitle(agenda)}</h1>
+  <h1 dir="auto"><Text value={agendaTitle(agenda)} /></h1>
   <p class="soft">
-    {`${count(agenda.items.length, 'item')}, ${count(totalMinutes(agenda), 'minute')}.`}
-    {hasAnswers
-      ? 'For the lecturer: with answers and private notes.'
-      : 'Guess first, and mark your answer.'}
-    {#if agenda.items.some(lessonIn)}In a lesson, L, A, B and so on are computers. L leads at first.{/if}
+    <Text
+      value="{count(agenda.items.length, 'item')}, {count(totalMinutes(agenda), 'minute')}.
+      {hasAnswers
+        ? 'For the lecturer: with answers and private notes.'
+        : 'Guess first, and mark your answer.'}
+      {agenda.items.some(lessonIn)
+        ? 'In a lesson, L, A, B and so on are computers. L leads at first.'
+        : ''}"
+    />
   </p>
   {#each agenda.items as item, index (index)}
     {@const facts = itemFacts(item)}
     {@const lesson = lessonIn(item)}
     <section>
       <p class="small soft">
-        {`${index + 1}. ${kindWords[item.type]} · ${minutesOf(item)} min${hasAnswers ? `, from minute ${startOf(index)}` : ''}`}
+        <Text
+          value={`${index + 1}. ${kindWords[item.type]} · ${minutesOf(item)} min${hasAnswers ? `, from minute ${startOf(index)}` : ''}`}
+        />
       </p>
-      <h2 dir="auto">{titleOf(item)}</h2>
+      <h2 dir="auto"><Text value={titleOf(item)} /></h2>
       {#if facts}<Facts {facts} />{/if}
       {#each printedQuestions(item, hasAnswers) as { text, answers, right, why }, i (i)}
-        {#if lesson}<p class="question">{text}</p>{/if}
+        {#if lesson}<p class="question"><Text value={text} /></p>{/if}
         <ul>
           {#each answers as answer, place (place)}
             <li dir="auto" class:right={place === right}>
-              <span class="box" aria-hidden="true">{place === right ? '✓' : ''}</span>
-              {answer}{#if place === right}<span dir="ltr">(right)</span>{/if}
+              <span class="box" aria-hidden="true">
+                <Text value={place === right ? '✓' : ''} />
+              </span>
+              <Text value={answer} />{#if place === right}<span dir="ltr">(right)</span>{/if}
             </li>
           {/each}
         </ul>
-        {#if why !== ''}<p dir="auto">{why}</p>{/if}
+        {#if why !== ''}<p dir="auto"><Text value={why} /></p>{/if}
       {/each}
       {#if hasAnswers && lesson}
-        <p><strong>Many people believe:</strong> {lesson.notes.belief}</p>
-        <p><strong>The lesson shows:</strong> {withLetters(lesson.verdict)}</p>
+        <p><strong>Many people believe:</strong> <Text value={lesson.notes.belief} /></p>
+        <p><strong>The lesson shows:</strong> <Text value={withLetters(lesson.verdict)} /></p>
         {#if lesson.realCase}
-          <p><strong>The real case:</strong> {lesson.realCase.text}</p>
-          <p><strong>Where our model differs:</strong> {lesson.realCase.model}</p>
+          <p><strong>The real case:</strong> <Text value={lesson.realCase.text} /></p>
+          <p><strong>Where our model differs:</strong> <Text value={lesson.realCase.model} /></p>
           {#each lesson.realCase.sources as { title, href } (href)}
-            <p class="source small">{title}: <a {href} translate="no">{href}</a></p>
+            <p class="source small">
+              <Text value="{title}:" /> <a {href} translate="no">{href}</a>
+            </p>
           {/each}
         {/if}
-        <p><strong>Ask afterwards:</strong> {lesson.notes.talk}</p>
+        <p><strong>Ask afterwards:</strong> <Text value={lesson.notes.talk} /></p>
       {:else if facts && !hasAnswers}
         <p class="lines small soft">What happened?</p>
       {/if}
       {#if hasAnswers && item.note}<p>
-          <strong>Your note:</strong> <bdi dir="auto">{item.note}</bdi>
+          <strong>Your note:</strong> <bdi dir="auto"><Text value={item.note} /></bdi>
         </p>{/if}
     </section>
   {/each}

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { faultOf, type AgendaItem } from '#features/workshop/lessons/agenda.ts';
   import type { Lesson } from '#features/workshop/lessons/lesson.ts';
   import { stepToContinue } from '#features/workshop/ui/learn/standing.ts';
@@ -53,7 +54,7 @@
       onBack={() => homework.go(-1)}
       onNext={() => homework.go(1)}
     >
-      <p class="problem" role="alert">{opened}</p>
+      <p class="problem" role="alert"><Text value={opened} /></p>
       {#snippet caption()}<p>Your answers are kept. You can go on with the next item.</p>{/snippet}
     </HomeworkSlide>
   {:else if opened instanceof SimulatedLesson}

@@ -1,5 +1,6 @@
 <script lang="ts">
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import type { ScenarioPlayer } from '#features/workshop/ui/lessons/scenario/scenario-player.svelte.ts';
   import ScenarioBoard from '#features/workshop/ui/lessons/scenario/ScenarioBoard.svelte';
   import type { Homework } from './homework.svelte.ts';
@@ -35,7 +36,9 @@
   <ScenarioBoard {player} stop={step} large={false} />
   {#snippet caption()}
     <p role="status">
-      {#if tasks}You play this scenario by hand. Open it, do its tasks, and come back.
+      {#if tasks}<Text
+          value="You play this scenario by hand. Open it, do its tasks, and come back."
+        />
       {:else}<Explained text={player.stops[step]?.text ?? ''} />{/if}
     </p>
     <a class="small" {href} target="_blank">Open it with all controls, in a new tab</a>

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import Slide from '#ui/cluster/stage/Slide.svelte';
   import type { Homework } from './homework.svelte.ts';
 
@@ -23,8 +24,10 @@
 <Slide isWall={false} {children} {caption}>
   {#snippet head()}
     <div>
-      <h1 dir="auto">{title}</h1>
-      <p class="small soft">{`Item ${index + 1} of ${homework.agenda.items.length} · ${remark}`}</p>
+      <h1 dir="auto"><Text value={title} /></h1>
+      <p class="small soft">
+        <Text value="Item {index + 1} of {homework.agenda.items.length} · {remark}" />
+      </p>
     </div>
   {/snippet}
   {#snippet foot()}
@@ -39,7 +42,7 @@
       type="button"
       onclick={({ detail }) => detail < 2 && onNext()}
     >
-      {next}
+      <Text value={next} />
     </button>
   {/snippet}
 </Slide>

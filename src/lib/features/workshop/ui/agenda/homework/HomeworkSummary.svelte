@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import { agendaLimits } from '#features/workshop/lessons/agenda.ts';
   import { agendaTitle, titleOf } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
   import { saveAs } from '../actions.ts';
@@ -42,32 +43,39 @@
     />
   </div>
   <div class="stack loose" bind:this={summary}>
-    <h1>Summary: <bdi>{agendaTitle(agenda)}</bdi></h1>
+    <h1>Summary: <bdi><Text value={agendaTitle(agenda)} /></bdi></h1>
     {#if name !== ''}<p dir="auto" translate="no">{name}</p>{/if}
     <p>
       <strong>
-        {`${done.length} of ${agenda.items.length} items done. ${right.length} of ${judged.length} answers right.`}
+        <Text
+          value="{done.length} of {agenda.items
+            .length} items done. {right.length} of {judged.length} answers right."
+        />
       </strong>
       Wrong guesses are normal. This browser made the summary, and nobody has checked it.
     </p>
     {#each agenda.items as item, index (index)}
       <section>
         <p class="small soft">
-          {`${index + 1}. ${kindWords[item.type]} · ${done.includes(index) ? 'done' : 'not done'}`}
+          <Text
+            value="{index + 1}. {kindWords[item.type]} · {done.includes(index)
+              ? 'done'
+              : 'not done'}"
+          />
         </p>
-        <h2 dir="auto">{titleOf(item)}</h2>
+        <h2 dir="auto"><Text value={titleOf(item)} /></h2>
         {#each answers
           .filter((one) => one.index === index)
           .toSorted((a, b) => a.step - b.step) as { step, question, chosen, outcome } (step)}
-          {#if item.type === 'lesson'}<p>{question}</p>{/if}
+          {#if item.type === 'lesson'}<p><Text value={question} /></p>{/if}
           <p>
-            <strong>Your answer:</strong> <bdi>{chosen}</bdi>
+            <strong>Your answer:</strong> <bdi><Text value={chosen} /></bdi>
             {#if outcome?.isRight}<span class="tone-ok">✓ right</span>{/if}
           </p>
           {#if outcome?.right && !outcome.isRight}<p>
-              <strong>The right answer:</strong> <bdi>{outcome.right}</bdi>
+              <strong>The right answer:</strong> <bdi><Text value={outcome.right} /></bdi>
             </p>{/if}
-          {#if outcome?.why}<p class="soft" dir="auto">{outcome.why}</p>{/if}
+          {#if outcome?.why}<p class="soft" dir="auto"><Text value={outcome.why} /></p>{/if}
         {/each}
       </section>
     {/each}

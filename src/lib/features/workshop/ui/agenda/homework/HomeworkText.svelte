@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import type { AgendaItem, OwnQuestion } from '#features/workshop/lessons/agenda.ts';
   import { agendaTitle } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
   import type { Homework } from './homework.svelte.ts';
@@ -39,7 +40,7 @@
   onBack={() => homework.go(-1)}
   {onNext}
 >
-  <h2 dir="auto">{item.text}</h2>
+  <h2 dir="auto"><Text value={item.text} /></h2>
   {#snippet caption()}
     {#if item.type === 'question'}
       <div class="stack">
@@ -51,7 +52,7 @@
               aria-disabled={!isOpen}
               onclick={() => answer(item, i)}
             >
-              <span dir="auto">{text}</span>
+              <span dir="auto"><Text value={text} /></span>
               {#if given && i === item.right}<small class="tone-ok">✓ right</small>{/if}
               {#if given?.answer === i}<small>your answer</small>{/if}
             </button>
@@ -62,10 +63,12 @@
             <p class="small soft">Your first answer counts.</p>
           {:else}
             <strong>
-              {#if item.right === null}This question has no right answer.
-              {:else if given.outcome?.isRight}That is right.{:else}Another answer is right.{/if}
+              {#if item.right === null}<Text value="This question has no right answer." />
+              {:else if given.outcome?.isRight}<Text value="That is right." />{:else}<Text
+                  value="Another answer is right."
+                />{/if}
             </strong>
-            <p dir="auto">{item.why}</p>
+            <p dir="auto"><Text value={item.why} /></p>
           {/if}
         </div>
       </div>

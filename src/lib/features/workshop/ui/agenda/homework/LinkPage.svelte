@@ -3,6 +3,7 @@
   import Failed from '#ui/base/site/Failed.svelte';
   import Page from '#ui/base/site/Page.svelte';
   import Title from '#ui/base/site/Title.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import Handout from '../handout/Handout.svelte';
   import { Homework } from './homework.svelte.ts';
   import HomeworkSummary from './HomeworkSummary.svelte';
@@ -26,7 +27,7 @@
 {#if typeof homework === 'string'}
   <Page title="This agenda cannot be opened" section="learn">
     <div class="stack">
-      <p role="alert">{homework}</p>
+      <p role="alert"><Text value={homework} /></p>
       <p class="soft">Nothing in this browser has changed.</p>
       <p><a class="button" href="#/agendas">Open a file instead</a></p>
     </div>

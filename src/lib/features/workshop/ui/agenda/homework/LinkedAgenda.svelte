@@ -9,6 +9,7 @@
   } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
   import ForeignNote from '#features/workshop/ui/lessons/agendas/ForeignNote.svelte';
   import Page from '#ui/base/site/Page.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { editCopy, startRoomWith } from '../actions.ts';
   import Facts from '../Facts.svelte';
   import { itemFacts, kindWords } from '../facts.ts';
@@ -28,17 +29,19 @@
 </script>
 
 <Page title="An agenda from a link" section="learn" onForgotten={() => homework.forget()}>
-  {#snippet heading()}<h1 dir="auto">{agendaTitle(agenda)}</h1>{/snippet}
+  {#snippet heading()}<h1 dir="auto"><Text value={agendaTitle(agenda)} /></h1>{/snippet}
   <div class="linked stack loose">
     <ForeignNote />
     <p>
-      {`${count(agenda.items.length, 'item')}, about ${count(totalMinutes(agenda), 'minute')}.`}
-      This browser keeps your place and your answers, and sends them to nobody. At the end you get a summary
-      to save or print.
+      <Text
+        value="{count(agenda.items.length, 'item')}, about {count(totalMinutes(agenda), 'minute')}.
+        This browser keeps your place and your answers, and sends them to nobody. At the end you
+        get a summary to save or print."
+      />
     </p>
     <div class="row wrap">
       <button class="primary" type="button" onclick={() => homework.change({ isOpen: true })}>
-        {label}
+        <Text value={label} />
       </button>
       {#if isBegun}<ConfirmButton
           label="Begin again"
@@ -52,9 +55,13 @@
         {@const facts = itemFacts(item)}
         <li>
           <p class="small soft">
-            {`${index + 1}. ${kindWords[item.type]} · ${minutesOf(item)} min${standing.done.includes(index) ? ' · ✓ done' : ''}`}
+            <Text
+              value="{index + 1}. {kindWords[item.type]} · {minutesOf(
+                item,
+              )} min{standing.done.includes(index) ? ' · ✓ done' : ''}"
+            />
           </p>
-          <h2 dir="auto">{titleOf(item)}</h2>
+          <h2 dir="auto"><Text value={titleOf(item)} /></h2>
           {#if facts}<Facts facts={{ ...facts, isAloneOnly: false }} />{/if}
           <ItemProblem {item} />
         </li>

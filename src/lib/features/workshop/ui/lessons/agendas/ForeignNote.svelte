@@ -1,11 +1,14 @@
 <script lang="ts">
   import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
 </script>
 
 <p class="row small wash-unknown">
   <Icon name="person" size={16} />
-  This agenda comes from a link or a file. Somebody else wrote its title, questions and sentences, not
-  Synod.
+  <Text
+    value="This agenda comes from a link or a file. Somebody else wrote its title, questions and
+    sentences, not Synod."
+  />
 </p>
 
 <style>

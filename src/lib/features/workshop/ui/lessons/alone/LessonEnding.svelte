@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import { isOnShortPath, shortPath } from '#features/workshop/ui/learn/course.ts';
   import { chapters } from '#features/workshop/lessons/chapters.ts';
   import { lessons } from '#features/workshop/lessons/content/index.ts';
@@ -24,14 +25,16 @@
 <div class="surface row loose wrap">
   <Tick standing="done" />
   <p>
-    <strong>{`You have finished ${count}.`}</strong>
+    <strong><Text value="You have finished {count}." /></strong>
     {#if next}
       <span class="soft">
-        {`The next one is “${next.title}”, from the chapter ${chapters[next.chapter]}.`}
+        <Text value="The next one is “{next.title}”, from the chapter {chapters[next.chapter]}." />
       </span>
     {/if}
   </p>
-  {#if lesson.more}<a class="button" href={lesson.more.href}>{lesson.more.title}</a>{/if}
+  {#if lesson.more}<a class="button" href={lesson.more.href}>
+      <Text value={lesson.more.title} />
+    </a>{/if}
 </div>
 
 <style>

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { count } from '#ui/base/kit/words/amounts.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import {
     agendaProblem,
     agendaTitle,
@@ -23,23 +24,25 @@
   const problem = $derived(agendaProblem(agenda));
 </script>
 
-<h3 dir="auto">{agendaTitle(agenda)}</h3>
+<h3 dir="auto"><Text value={agendaTitle(agenda)} /></h3>
 {#if opened.isForeign}<ForeignNote />{/if}
-{#if problem !== ''}<p class="tone-fail" role="alert">{problem}</p>{/if}
+{#if problem !== ''}<p class="tone-fail" role="alert"><Text value={problem} /></p>{/if}
 <div class="row wrap">
   <button class="primary" type="button" disabled={problem !== ''} onclick={() => onStart(0)}>
     Start the agenda
   </button>
   <button class="quiet" type="button" onclick={onBack}>All agendas and lessons</button>
-  <span class="soft">{`${count(agenda.items.length, 'item')}, ${totalMinutes(agenda)} min`}</span>
+  <span class="soft">
+    <Text value="{count(agenda.items.length, 'item')}, {totalMinutes(agenda)} min" />
+  </span>
 </div>
 <ol aria-label="Items">
   {#each agenda.items as item, index (index)}
     <li class="listed" aria-current={index === running ? 'step' : undefined}>
       <div>
-        <bdi>{index + 1}. {publicTitleOf(item)}</bdi>
+        <bdi><Text value="{index + 1}. {publicTitleOf(item)}" /></bdi>
         <span class="small soft">
-          {minutesOf(item)} min{index === running ? ' · runs now' : ''}
+          <Text value="{minutesOf(item)} min{index === running ? ' · runs now' : ''}" />
         </span>
       </div>
       <button

@@ -7,6 +7,7 @@
   import { hasCards } from '#features/workshop/lessons/run.ts';
   import { count } from '#ui/base/kit/words/amounts.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import type { LobbyMember } from '#ui/cluster/model/members.ts';
   import {
     agendaProblem,
@@ -73,7 +74,9 @@
   <p class="soft">Choose a person only if nobody else can see this screen.</p>
   <div class="row wrap">
     {#each members.filter(({ wantsSeat, bot }) => wantsSeat && bot === '') as member (member.id)}
-      <button type="button" onclick={() => start(choice, member.id)}>{member.name}</button>
+      <button type="button" onclick={() => start(choice, member.id)}>
+        <Text value={member.name} />
+      </button>
     {/each}
   </div>
 {:else}
@@ -104,9 +107,14 @@
         <li class="with-button">
           <button class="agenda" type="button" onclick={() => choose(opened)}>
             <Icon name="play" size={16} />
-            <bdi id="{id}-{i}">{agendaTitle(agenda)}</bdi>
+            <bdi id="{id}-{i}"><Text value={agendaTitle(agenda)} /></bdi>
             <span class="small soft">
-              {`${isStarted(opened) ? 'started · ' : ''}${count(agenda.items.length, 'item')}, ${totalMinutes(agenda)} min`}
+              <Text
+                value="{isStarted(opened) ? 'started · ' : ''}{count(
+                  agenda.items.length,
+                  'item',
+                )}, {totalMinutes(agenda)} min"
+              />
             </span>
           </button>
           <button

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import { chapters } from '#features/workshop/lessons/chapters.ts';
   import { lessons } from '#features/workshop/lessons/content/index.ts';
   import type { Lesson } from '#features/workshop/lessons/lesson.ts';
@@ -12,10 +13,11 @@
 <ol>
   {#each chapters as name, number (number)}
     <li>
-      <h3 class="small soft">{number || ''} {name}</h3>
+      <h3 class="small soft"><Text value="{number || ''} {name}" /></h3>
       {#each offered.filter(({ chapter }) => chapter === number) as lesson (lesson.id)}
         <button class="quiet" type="button" onclick={() => onChoose(lesson)}>
-          {lesson.title} <span class="small soft">{lesson.minutes} min</span>
+          <Text value={lesson.title} />
+          <span class="small soft"><Text value="{lesson.minutes} min" /></span>
         </button>
       {/each}
     </li>

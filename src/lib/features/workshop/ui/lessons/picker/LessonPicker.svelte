@@ -2,6 +2,7 @@
   import type { LobbyMember } from '#ui/cluster/model/members.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { readyAgenda, type OpenedAgenda } from '../agendas/kept-agendas.ts';
   import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
 
@@ -36,7 +37,7 @@
   aria-haspopup="dialog"
   onclick={() => (sheet = { first: null })}
 >
-  {#if !quiet}<Icon name="book" />{/if}Lessons
+  {#if !quiet}<Icon name="book" />{/if}<Text value="Lessons" />
 </button>
 
 {#if sheet}

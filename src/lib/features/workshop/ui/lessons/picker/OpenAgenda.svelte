@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import type { Agenda } from '#features/workshop/lessons/agenda.ts';
   import { agendaInFile, agendaInLink } from '../agendas/agenda-link.ts';
 
@@ -43,7 +44,7 @@
       onchange={({ currentTarget }) => choose(currentTarget)}
     />
   </label>
-  {#if problem !== ''}<p class="tone-fail" role="alert">{problem}</p>{/if}
+  {#if problem !== ''}<p class="tone-fail" role="alert"><Text value={problem} /></p>{/if}
 </div>
 
 <style>

@@ -2,6 +2,7 @@
   import type { Desk, StepCommand } from '#features/workshop/lessons/commands.ts';
   import { isHarmless } from '#features/workshop/lessons/pace.ts';
   import ConfirmButton from '#ui/base/kit/ConfirmButton.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import type { Lead } from '#features/workshop/in-room/lead.svelte.ts';
 
   /** The steps that a lecturer can take now. A closed button can be pressed: the press then says why it did nothing. */
@@ -31,7 +32,7 @@
     {#if desk.replaying}
       {@const { seconds, left } = desk.replaying}
       <label class="row number">
-        {left > 0 ? `Ready in about ${left} s` : 'Almost ready'}
+        <Text value={left > 0 ? `Ready in about ${left} s` : 'Almost ready'} />
         <progress max={seconds + 1} value={seconds - left}></progress>
       </label>
     {/if}
@@ -51,7 +52,7 @@
           aria-disabled={!lead.isConnected || (!desk.isSettled && !isHarmless(type))}
           onclick={() => give(type)}
         >
-          {labels[type]}
+          <Text value={labels[type]} />
         </button>
       {/if}
     {/each}
@@ -65,7 +66,7 @@
       aria-disabled={!lead.isConnected || desk.wait !== null}
       onclick={() => give('next')}
     >
-      {desk.next}
+      <Text value={desk.next} />
     </button>
   {/if}
 </div>

@@ -4,6 +4,7 @@
   import { shownVerdict } from '#features/workshop/lessons/public-view.ts';
   import { Saving } from '#ui/screens/saved-run/saving.svelte.ts';
   import type { RoomSession } from '#runtime/room/session.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
   import Slide from '#ui/cluster/stage/Slide.svelte';
   import Verdicts from '../slide/Verdicts.svelte';
@@ -42,11 +43,13 @@
     <div class="row wrap">
       {#if past.length > 0}
         <p role="status">
-          {saving.text ||
-            `What surprised you? One file has the predictions, the results and ${recordings}.`}
+          <Text
+            value={saving.text ||
+              `What surprised you? One file has the predictions, the results and ${recordings}.`}
+          />
         </p>
         <button class="primary" type="button" onclick={press}>
-          {saving.isBusy ? 'Cancel' : 'Save the workshop'}
+          <Text value={saving.isBusy ? 'Cancel' : 'Save the workshop'} />
         </button>
       {/if}
       {#if conducting}<button type="button" onclick={() => lead.give({ type: 'leave' })}>

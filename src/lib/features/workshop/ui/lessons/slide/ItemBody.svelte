@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { fit } from '#ui/base/kit/fit.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import Predictions from './Predictions.svelte';
   import Scores from './Scores.svelte';
   import type { LessonView } from '../view.ts';
@@ -36,7 +37,7 @@
         <p><a class="button" {href} target="_blank">Play it in a new tab</a></p>
       {/if}
     {:else}
-      <h2 dir="auto" class:long={text.length > 160} class:answered={poll}>{text}</h2>
+      <h2 dir="auto" class:long={text.length > 160} class:answered={poll}><Text value={text} /></h2>
       {#if poll}
         <Predictions {poll} chosen={own?.chosen ?? null} isAlone={false} hasQuestion={false} />
         {#if best}<Scores {best} own={own?.score ?? null} />{/if}

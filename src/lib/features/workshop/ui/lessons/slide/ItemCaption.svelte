@@ -1,5 +1,6 @@
 <script lang="ts">
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import type { LessonView } from '../view.ts';
 
   /** Below {@link ItemBody}. */
@@ -11,11 +12,12 @@
 <div class="stack tight" role="status">
   {#if poll}
     <p class="say">
-      {#if right}The right answer: <bdi dir="auto">{right}</bdi>{:else}{caption}{/if}
+      {#if right}<Text value="The right answer:" />
+        <bdi dir="auto"><Text value={right} /></bdi>{:else}<Text value={caption} />{/if}
     </p>
-    {#if poll.why !== ''}<p dir="auto">{poll.why}</p>{/if}
+    {#if poll.why !== ''}<p dir="auto"><Text value={poll.why} /></p>{/if}
   {:else if item?.type === 'sentence'}
-    <p class="unseen" dir="auto">{caption}</p>
+    <p class="unseen" dir="auto"><Text value={caption} /></p>
   {:else}
     <p class="say"><Explained text={caption} /></p>
   {/if}

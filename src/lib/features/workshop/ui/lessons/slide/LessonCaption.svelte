@@ -2,6 +2,7 @@
   import type { LessonActions, LessonView, OwnPart } from '../view.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import Predictions from './Predictions.svelte';
   import VoteNote from './VoteNote.svelte';
 
@@ -38,18 +39,25 @@
 >
   <div role="status">
     {#if question}
-      <p class="unseen">{question.given} {question.text}</p>
+      <p class="unseen"><Text value="{question.given} {question.text}" /></p>
     {:else}
       {#if view.record}<p class="soft note">Verdict</p>{/if}
       <p class="say"><Explained text={view.caption} /></p>
       {#if poll?.why}<p data-spare="2"><Explained text={poll.why} /></p>{/if}
     {/if}
     <p class="soft note">
-      {room ? view.source : ''}
-      {button === '' ? view.status : ''}
-      {#if own?.isAudience && !isOver}You have no seat in this lesson, but you answer its questions.{/if}
-      {#if progress.isSlow && (room?.isConductor ?? true)}{`“${room ? 'Play again' : 'Back'}” tries again, and “Skip” goes on.`}{/if}
-      {#if isOver && own && room && !room.isConductor}{room.conductorName} will start the next step.{/if}
+      <Text
+        value="{room ? view.source : ''} {button === '' ? view.status : ''}
+        {own?.isAudience && !isOver
+          ? 'You have no seat in this lesson, but you answer its questions.'
+          : ''}
+        {progress.isSlow && (room?.isConductor ?? true)
+          ? `“${room ? 'Play again' : 'Back'}” tries again, and “Skip” goes on.`
+          : ''}
+        {isOver && own && room && !room.isConductor
+          ? `${room.conductorName} will start the next step.`
+          : ''}"
+      />
     </p>
   </div>
   {#if question && !poll}
@@ -63,13 +71,17 @@
             disabled={phase === 'voted'}
             onclick={() => actions.answer(answer)}
           >
-            <bdi dir="auto">{text}</bdi>{#if own.chosen === answer}<Icon name="lock" />{/if}
+            <bdi dir="auto"><Text value={text} /></bdi>{#if own.chosen === answer}<Icon
+                name="lock"
+              />{/if}
           </button>
-        {:else}<p dir="auto">{text}</p>{/if}
+        {:else}<p dir="auto"><Text value={text} /></p>{/if}
       {/each}
     </div>
     <p class="soft note">
-      {#if room}<VoteNote {view} {own} />{:else}Guess first. Then you will see it happen.{/if}
+      {#if room}<VoteNote {view} {own} />{:else}<Text
+          value="Guess first. Then you will see it happen."
+        />{/if}
     </p>
   {:else if poll}
     <Predictions {poll} chosen={own?.chosen ?? null} isAlone={!room} />
@@ -77,20 +89,26 @@
     <div class="do">
       {#if button !== ''}
         {#if room}<strong>It is your turn.</strong>{/if}
-        <button class="primary" type="button" onclick={() => actions.press()}>{button}</button>
+        <button class="primary" type="button" onclick={() => actions.press()}>
+          <Text value={button} />
+        </button>
         <p class="soft note number">
-          {room && /Crash|Wipe|Switch off/.test(button) ? 'Your device itself is safe.' : ''} In {progress.secondsLeft}
-          s, a bot does it for you.
+          <Text
+            value="{room && /Crash|Wipe|Switch off/.test(button)
+              ? 'Your device itself is safe.'
+              : ''}
+            In {progress.secondsLeft} s, a bot does it for you."
+          />
         </p>
       {/if}
       {#if own?.undo}
         <button type="button" onclick={() => actions.undo()}>
-          {own.undo === 'press' ? 'Undo' : 'Undo changes from outside the lesson'}
+          <Text value={own.undo === 'press' ? 'Undo' : 'Undo changes from outside the lesson'} />
         </button>
       {/if}
     </div>
   {:else if !own && phase === 'act' && progress.waiting.length > 0 && view.status !== ''}
-    <p class="soft note number">In {progress.secondsLeft} s, a bot does it.</p>
+    <p class="soft note number"><Text value="In {progress.secondsLeft} s, a bot does it." /></p>
   {/if}
 </div>
 

@@ -5,6 +5,7 @@
   import { fit } from '#ui/base/kit/fit.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import { setSubject } from '#ui/base/kit/glossary/subject.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import HeldScene from '#ui/cluster/scene/HeldScene.svelte';
   import Slide from '#ui/cluster/stage/Slide.svelte';
   import ItemBody from './ItemBody.svelte';
@@ -84,21 +85,23 @@
           ontoggle={({ currentTarget }) => (isCardSeen ||= currentTarget.open)}
         >
           <summary>
-            <Icon name="lock" size={16} />{room
-              ? 'Your secret card. Hide your screen, then tap.'
-              : 'What they say'}
+            <Icon name="lock" size={16} /><Text
+              value={room ? 'Your secret card. Hide your screen, then tap.' : 'What they say'}
+            />
           </summary>
-          {#each secrets as text (text)}<p>{text}</p>{/each}
+          {#each secrets as text (text)}<p><Text value={text} /></p>{/each}
         </details>
       {/if}
       {#if question}
         <p class="given"><Explained text={question.given} /></p>
-        <h2 dir="auto">{question.text}</h2>
+        <h2 dir="auto"><Text value={question.text} /></h2>
         {#if room}
           <p class="soft number">
-            {progress.answered} of {progress.voters} have answered.
+            <Text value="{progress.answered} of {progress.voters} have answered." />
             {#if view.phase === 'voted'}<strong>The vote is closed.</strong>
-            {:else if progress.isCounting}<strong>{progress.secondsLeft} s left</strong>{/if}
+            {:else if progress.isCounting}<strong>
+                <Text value="{progress.secondsLeft} s left" />
+              </strong>{/if}
           </p>
         {/if}
       {:else if record}
@@ -111,7 +114,7 @@
                   data-spare={1 + i}
                 >
                   <Explained {text} />
-                  {#if room}<small class="soft" data-spare="0">{source}</small>{/if}
+                  {#if room}<small class="soft" data-spare="0"><Text value={source} /></small>{/if}
                 </li>{/each}
             </ol>
           </div>

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import { chapters } from '#features/workshop/lessons/chapters.ts';
   import type { LessonView } from '../view.ts';
 
@@ -11,18 +12,20 @@
 </script>
 
 <div>
-  <h1 dir="auto">{title}</h1>
+  <h1 dir="auto"><Text value={title} /></h1>
   <p class="soft">
-    {#if place}Item {place.index + 1} of {place.count}{:else}{chapter > 0
-        ? `Chapter ${chapter}: `
-        : ''}{chapters[chapter]}{/if}
-    {#if hasSteps}· {isDone ? 'done' : `step ${step + 1} of ${steps.length}`}{/if}
+    <Text
+      value="{place
+        ? `Item ${place.index + 1} of ${place.count}`
+        : `${chapter > 0 ? `Chapter ${chapter}: ` : ''}${chapters[chapter]}`}
+      {hasSteps ? `· ${isDone ? 'done' : `step ${step + 1} of ${steps.length}`}` : ''}"
+    />
   </p>
 </div>
 {#if hasSteps}<ol aria-label="Steps">
     {#each steps as name, i (i)}
       <li class:reached={i <= step} aria-current={i === step && !isDone ? 'step' : undefined}>
-        {name}
+        <Text value={name} />
       </li>
     {/each}
   </ol>{/if}

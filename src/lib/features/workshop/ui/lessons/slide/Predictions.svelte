@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import type { Poll } from '#features/workshop/lessons/messages.ts';
 
   /** What people had predicted, as bars. Wrong answers are normal: they get no colour. */
@@ -21,7 +22,9 @@
 
 {#snippet bar(count: number, isFirst: boolean)}
   <span class="bar number" class:first={isFirst}>
-    <i style:--share={count / most}></i>{count}<span class="unseen">{isFirst ? ' →' : ' ×'}</span>
+    <i style:--share={count / most}></i><Text value={count} /><span class="unseen">
+      <Text value={isFirst ? ' →' : ' ×'} />
+    </span>
   </span>
 {/snippet}
 
@@ -31,7 +34,7 @@
   class:many={poll.answers.length > 3}
   class:alone={isAlone}
 >
-  {#if hasQuestion}<p class="soft" dir="auto" data-spare="1">{poll.text}</p>{/if}
+  {#if hasQuestion}<p class="soft" dir="auto" data-spare="1"><Text value={poll.text} /></p>{/if}
   {#if hasTwoRounds}<p class="heads soft"><span>First vote</span> <span>Second vote</span></p>{/if}
   <ul aria-label="Predictions">
     {#each poll.answers as { text, count, before }, i (i)}
@@ -42,7 +45,7 @@
             {@render bar(count, false)}
           {/if}
           <span class="answer">
-            <bdi>{text}</bdi>
+            <bdi><Text value={text} /></bdi>
             {#if i === poll.right}<span class="tag tone-ok">✓ right</span>{/if}
             {#if i === chosen}<span class="tag">your answer</span>{/if}
           </span>

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import type { RealCase } from '#features/workshop/lessons/real-case.ts';
 
   /** What happened in the world, where the lesson differs, and the sources. Nobody can follow a link on a wall. */
@@ -7,13 +8,15 @@
 
 <div class="surface" role="group" aria-label="The real case">
   <h3>The real case</h3>
-  <p>{realCase.text}</p>
+  <p><Text value={realCase.text} /></p>
   <h3>Where our model differs</h3>
-  <p>{realCase.model}</p>
+  <p><Text value={realCase.model} /></p>
   <ul class="soft" aria-label="Sources">
     {#each realCase.sources as { title, href }, i (i)}
       <li>
-        {#if isWall}{title}{:else}<a {href} target="_blank" rel="noreferrer">{title}</a>{/if}
+        {#if isWall}<Text value={title} />{:else}<a {href} target="_blank" rel="noreferrer">
+            <Text value={title} />
+          </a>{/if}
         <span translate="no">({new URL(href).hostname})</span>
       </li>
     {/each}

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import type { Best } from '#features/workshop/lessons/messages.ts';
 
   /** The best few, and on a person's screen their own score. */
@@ -7,12 +8,12 @@
 
 <p>
   <strong>Right answers so far:</strong>
-  {#each best as { id, name, sum }, i (id)}{i > 0 ? ' · ' : ''}<span translate="no">
+  {#each best as { id, name, sum }, i (id)}<Text value={i > 0 ? ' · ' : ''} /><span translate="no">
       <bdi>{name}</bdi>
       {sum}
-    </span>{:else}none{/each}
+    </span>{:else}<Text value="none" />{/each}
 </p>
-{#if own !== null}<p><strong>Your right answers:</strong> {own}</p>{/if}
+{#if own !== null}<p><strong>Your right answers:</strong> <Text value={own} /></p>{/if}
 
 <style>
   span {

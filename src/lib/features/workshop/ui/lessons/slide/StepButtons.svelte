@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import type { LessonView } from '../view.ts';
 
   /** Back and forward, for one person alone. */
@@ -20,10 +21,10 @@
 </script>
 
 <div>
-  <button type="button" onclick={onBack}>{view.record ? 'Again' : 'Back'}</button>
+  <button type="button" onclick={onBack}><Text value={view.record ? 'Again' : 'Back'} /></button>
   <!-- The second click of a double click would skip what the first has begun. -->
   <button type="button" class:primary={isDue} onclick={({ detail }) => detail < 2 && onNext()}>
-    {label}
+    <Text value={label} />
   </button>
 </div>
 

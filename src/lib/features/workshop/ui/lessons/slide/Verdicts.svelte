@@ -3,6 +3,7 @@
   import type { HallView } from '#features/workshop/lessons/public-view.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import { fit } from '#ui/base/kit/fit.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import Scores from './Scores.svelte';
 
   /** The verdicts of a workshop, and its scores. */
@@ -20,9 +21,9 @@
 <div class="verdicts" class:large={isWall} {@attach isWall && fit}>
   {#each past as { title, verdict, isOwnText }, i (i)}
     <div data-spare={past.length + i}>
-      <h2 dir="auto">{title}</h2>
+      <h2 dir="auto"><Text value={title} /></h2>
       <p data-spare={i} dir="auto">
-        {#if isOwnText}{verdict}{:else}<Explained text={verdict} />{/if}
+        {#if isOwnText}<Text value={verdict} />{:else}<Explained text={verdict} />{/if}
       </p>
     </div>
   {:else}<p>No lesson has reached its end.</p>{/each}

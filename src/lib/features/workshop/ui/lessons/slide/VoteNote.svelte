@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import type { OwnAnswer, PublicView } from '#features/workshop/lessons/public-view.ts';
 
   /** Below the answers in a room: what has become of this person's vote, and who will learn it. */
@@ -19,7 +20,7 @@
   });
 </script>
 
-<span role="status">{standing}</span>
+<span role="status"><Text value={standing} /></span>
 {#if view.question?.isByName}
   <strong>The lecturer can save your answer with your name.</strong>
 {:else if own}

@@ -1,0 +1,24 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { textWriter } from './text-writer.ts';
+
+  /** A text that stays correct under a browser's translator when it changes. `null` and `undefined` show nothing. */
+  const { value }: { readonly value: string | number | null | undefined } = $props();
+  const text = $derived(String(value ?? ''));
+  const firstText = untrack(() => text);
+
+  function follow(span: HTMLElement) {
+    const write = textWriter(span);
+    // Before other effects, because some of them measure the text.
+    $effect.pre(() => write(text));
+  }
+</script>
+
+<span {@attach follow}>{firstText}</span>
+
+<style>
+  /* Otherwise it would get a gap in a flex or grid container. */
+  span:empty {
+    display: none;
+  }
+</style>

@@ -1,0 +1,36 @@
+import { splitVerbatim, splitVerbatimAndNumbers, type Piece } from './verbatim.ts';
+
+/**
+ * Returns a function that shows a text in `element`, whatever a translator has made of the text before. Names, values
+ * and commands stand in *slots* with `translate="no"`. From the second text on, numbers do too. If only slots change,
+ * the translation stays, so a countdown does not flicker. Otherwise all children are replaced.
+ */
+export function textWriter(element: HTMLElement): (text: string) => void {
+  let shownWording: string | null = null;
+  return (text) => {
+    const pieces = shownWording === null ? splitVerbatim(text) : splitVerbatimAndNumbers(text);
+    const wording = JSON.stringify(pieces.map((piece) => piece.isVerbatim || piece.text));
+    if (wording === shownWording && fillSlots(element, pieces)) return;
+    element.replaceChildren(...pieces.map(nodeOf));
+    shownWording = wording;
+  };
+}
+
+function nodeOf({ text, isVerbatim }: Piece, index: number): Node | string {
+  if (!isVerbatim) return text;
+  const slot = document.createElement('span');
+  slot.translate = false;
+  slot.dataset['slot'] = String(index);
+  slot.textContent = text;
+  return slot;
+}
+
+/** Looks the slots up, because a translator may move or copy them. Returns `false` if it has dropped one. */
+function fillSlots(element: HTMLElement, pieces: readonly Piece[]): boolean {
+  return pieces.every(({ text, isVerbatim }, index) => {
+    if (!isVerbatim) return true;
+    const slots = element.querySelectorAll(`[data-slot="${index}"]`);
+    for (const slot of slots) if (slot.textContent !== text) slot.textContent = text;
+    return slots.length > 0;
+  });
+}

@@ -271,7 +271,7 @@ export async function expectDone(page: Page, command: string): Promise<void> {
 /** The value of `key` in the replicated state on this screen. */
 export const stored = (page: Page, key: string): Locator =>
   page
-    .locator(`table:has(caption:text("Keys and values")) tr:has(th:text-is("${key}")) td`)
+    .locator(`table:has(caption:has-text("Keys and values")) tr:has(th:text-is("${key}")) td`)
     .filter({ visible: true });
 
 /** Waits until every one of `tabs` shows `key = value` in its state. */

@@ -89,7 +89,7 @@ test('a player opens the secret card, and the next step covers it again', async 
   await tap(page, 'Next step');
   await expect(page.getByRole('heading', { name: 'Who is the liar?' })).toBeVisible();
   await expect(card).toBeHidden();
-  await page.getByText('Your secret card').press('Enter');
+  await page.locator('summary', { hasText: 'Your secret card' }).press('Enter');
   await expect(card).toBeVisible();
   await expectHidden(page);
 });

@@ -8,6 +8,7 @@
   import HallPage from '#features/workshop/ui/hall/HallPage.svelte';
   import { media } from '#ui/base/kit/styles/media.ts';
   import Title from '#ui/base/site/Title.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import { getApp } from './context.ts';
 
   /** What a tab shows inside a room: the screen of a member, or the hall. Outside a room it shows nothing. */
@@ -43,9 +44,11 @@
 {:else if selected.type === 'moving'}
   <Title title="Entering the room" />
   <p class="entering" role="status">
-    {selected.to === 'hall'
-      ? 'Going back to the hall…'
-      : 'You leave the hall. This device connects to the others…'}
+    <Text
+      value={selected.to === 'hall'
+        ? 'Going back to the hall…'
+        : 'You leave the hall. This device connects to the others…'}
+    />
   </p>
 {:else if selected.type !== 'outside' && screen && memberCode}
   {@const mayWipe = !watching && app.screens.chosen === 0}

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import type { BackTarget } from './select-screen.ts';
   import type { TabScreens } from './tab-screens.svelte.ts';
   import TabMembers from './TabMembers.svelte';
@@ -21,10 +22,12 @@
 {#if back || (screens && screens.all.length > 1)}
   <nav class="toolbar wrap" aria-label="Other screens">
     {#if back?.type === 'activity'}
-        <button class="primary" type="button" onclick={onBack}>Back to {back.noun}</button>
+      <button class="primary" type="button" onclick={onBack}>
+        <Text value="Back to {back.noun}" />
+      </button>
     {:else if back?.type === 'lesson'}
       <button class="primary" type="button" onclick={onBack}>Back to the lesson</button>
-      <p class="small">{caption}</p>
+      <p class="small"><Text value={caption} /></p>
     {:else if back}{@render toWall()}{/if}
     {#if screens}<TabMembers {screens} />{/if}
   </nav>

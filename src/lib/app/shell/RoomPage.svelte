@@ -33,6 +33,7 @@
   import Title from '#ui/base/site/Title.svelte';
   import Room from '#ui/screens/room/Room.svelte';
   import { roomHash } from '#ui/base/addresses/addresses.ts';
+  import Text from '#ui/base/translation/Text.svelte';
   import { getApp } from './context.ts';
   import ActivityScreen from '#ui/screens/room/ActivityScreen.svelte';
   import StartButtons from '#ui/screens/room/StartButtons.svelte';
@@ -227,7 +228,7 @@
             title={view.startDisabledBecause}
             onclick={lobby.start}
           >
-            Start {view.header.protocolTitle}
+            <Text value="Start {view.header.protocolTitle}" />
           </button>
         {/if}
       {/snippet}

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import type { BanksOrder } from '#features/banks/device/messages.ts';
   import type { StartButtonProps } from '#ui/screens/room/activity.svelte.ts';
   import type { BanksInRoom } from './in-room.svelte.ts';
@@ -15,6 +16,6 @@
   {#await import('./BanksSheet.svelte') then { default: BanksSheet }}
     <BanksSheet {controller} split={view.split} {onStart} onClose={() => (isAsking = false)} />
   {:catch}
-    <p role="alert">{controller.failureText}</p>
+    <p role="alert"><Text value={controller.failureText} /></p>
   {/await}
 {/if}

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import type { BanksOrder } from '#features/banks/device/messages.ts';
   import type { ActivityScreenProps } from '#ui/screens/room/activity.svelte.ts';
   import BanksRoom from './BanksRoom.svelte';
@@ -11,5 +12,5 @@
 {#if controller.instance}
   <BanksRoom table={controller.instance} {onControls} onEnd={controller.orders.callBack} />
 {:else if controller.hasFailed}
-  <p class="entering" role="alert">{controller.failureText}</p>
+  <p class="entering" role="alert"><Text value={controller.failureText} /></p>
 {/if}

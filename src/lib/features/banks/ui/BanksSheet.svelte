@@ -2,6 +2,7 @@
   import { firstGame } from '#features/banks/device/game.ts';
   import { bankingLimits } from '#features/banks/device/messages.ts';
   import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import type { SplitView } from '#ui/screens/lobby/split.ts';
   import { openBanks, type BanksController } from './controller.ts';
   import ProtocolChoices from './ProtocolChoices.svelte';
@@ -38,5 +39,5 @@
   <button class="primary" type="button" disabled={split.disabledBecause !== null} onclick={open}>
     Open the banks
   </button>
-  {#if split.disabledBecause}<p role="status">{split.disabledBecause}</p>{/if}
+  {#if split.disabledBecause}<p role="status"><Text value={split.disabledBecause} /></p>{/if}
 </Sheet>

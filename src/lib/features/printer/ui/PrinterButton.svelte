@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { PrinterOrder } from '#features/printer/device/messages.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import type { StartButtonProps } from '#ui/screens/room/activity.svelte.ts';
   import { openPrinter } from './controller.ts';
   import type { PrinterInRoom } from './in-room.svelte.ts';
@@ -16,6 +17,6 @@
 
 {#if place !== 'lobby' && !controller.config}
   <button class:quiet={place === 'wall'} type="button" onclick={start}>
-    {#if place === 'controls'}<Icon name="printer" />{/if}Printer
+    {#if place === 'controls'}<Icon name="printer" />{/if}<Text value="Printer" />
   </button>
 {/if}

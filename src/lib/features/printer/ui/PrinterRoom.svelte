@@ -8,6 +8,7 @@
   import { setSubject } from '#ui/base/kit/glossary/subject.ts';
   import { printerDictionary } from './glossary.ts';
   import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import Slide from '#ui/cluster/stage/Slide.svelte';
   import DeskPanel from './DeskPanel.svelte';
   import PrinterPicture from './PrinterPicture.svelte';
@@ -60,7 +61,7 @@
 <Slide {isWall} {...frame && { notes: frame.notes }}>
   {#snippet head()}
     <h1>The printer</h1>
-    <p class="soft">· {guardWords[switches.guard].title}</p>
+    <p class="soft"><Text value="· {guardWords[switches.guard].title}" /></p>
     {@render frame?.corner()}
   {/snippet}
   {#if isWall}
@@ -68,17 +69,16 @@
   {:else}
     <div class="both">
       <div class="desk">
-        {#if problem}<p class="tone-fail" aria-hidden="true">{problem}</p>{/if}
+        {#if problem}<p class="tone-fail" aria-hidden="true"><Text value={problem} /></p>{/if}
         {#if desk}<DeskPanel {desk} {people} {rate} {actions} />{/if}
       </div>
       <PrinterPicture {board} {people} />
     </div>
   {/if}
   {#snippet caption()}
-    <p class="now" role="status">{problem || headline}</p>
+    <p class="now" role="status"><Text value={problem || headline} /></p>
     <p>
-      {paperSentence(board)}
-      {late}
+      <Text value="{paperSentence(board)} {late}" />
       <span class="soft"><Explained text={guardWords[switches.guard].text} /></span>
     </p>
   {/snippet}
@@ -97,9 +97,11 @@
     <PrinterSwitches {switches} onChange={setSwitches} />
     <div class="wrap">
       <button type="button" onclick={() => openPrinter(controller, switches.guard)}>
-        {controller.config?.tab === session.id
-          ? 'Start again with new paper'
-          : 'Move the printer to this tab'}
+        <Text
+          value={controller.config?.tab === session.id
+            ? 'Start again with new paper'
+            : 'Move the printer to this tab'}
+        />
       </button>
       <button type="button" onclick={() => controller.set(() => null)}>Put the printer away</button>
     </div>

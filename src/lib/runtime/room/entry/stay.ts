@@ -10,7 +10,10 @@ import { keepRoomRecord, roomRecordOf } from './room-record.ts';
 import type { TabSession, TabSessionOptions } from './tab-session.ts';
 import type { MemberPlatform, PagePlatform } from '#runtime/platform/platform.ts';
 
-export interface StayOptions<View extends HallContent> extends Omit<TabSessionOptions, 'platform' | 'activities'> {
+export interface StayOptions<View extends HallContent> extends Omit<
+  TabSessionOptions,
+  'platform' | 'activities'
+> {
   readonly platform: PagePlatform;
   /** Whether the link says that the room has a hall. It only decides which side asks the server first. */
   readonly expectsHall: boolean;

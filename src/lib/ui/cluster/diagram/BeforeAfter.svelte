@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import { NotAllowed, type FindStep } from './recorded-steps.ts';
   import { descriptionText } from '#runtime/tab/message-words.ts';
   import type { ChartPoint } from '#ui/cluster/model/story/chart.ts';
@@ -38,8 +39,8 @@
   {:then tagged}
     {#if tagged}
       {@const took = scene.shown(descriptionText(tagged.took))}
-      {#if took !== ''}<p class="small">{took}</p>{/if}
-      <table class="small ruled">
+      {#if took !== ''}<p class="small"><Text value={took} /></p>{/if}
+      <table class="small ruled" translate="no">
         <thead>
           <tr><td></td><th scope="col">before</th><th scope="col">after</th></tr>
         </thead>
@@ -58,9 +59,11 @@
     {/if}
   {:catch error}
     <p class="soft" role="status">
-      {error instanceof NotAllowed
-        ? 'Only a facilitator can read the recording of another replica. Choose a step of your own.'
-        : 'Unknown: its recording cannot be read.'}
+      <Text
+        value={error instanceof NotAllowed
+          ? 'Only a facilitator can read the recording of another replica. Choose a step of your own.'
+          : 'Unknown: its recording cannot be read.'}
+      />
     </p>
   {/await}
 {/if}

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import type { ActivityInstance, ActivityScreenProps } from './activity.svelte.ts';
 
   /** Loads the screen of an activity that runs. */
@@ -10,6 +11,6 @@
   {#await ui.loadScreen() then { default: Screen }}
     <Screen {...props} />
   {:catch}
-    <p class="entering" role="alert">{props.controller.failureText}</p>
+    <p class="entering" role="alert"><Text value={props.controller.failureText} /></p>
   {/await}
 {/key}

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
   import { certificatesTitle, evidenceTexts, formRows } from './certificate-words.ts';
 
   /** Both forms of a certificate: their sizes, and what forensics can prove with them. */
@@ -12,8 +13,8 @@
 </script>
 
 <details>
-  <summary>{certificatesTitle(quorum, aggregate)}</summary>
-  <table class="small number ruled">
+  <summary><Text value={certificatesTitle(quorum, aggregate)} /></summary>
+  <table class="small number ruled" translate="no">
     <thead>
       <tr>
         <th scope="col">Form</th>
@@ -32,11 +33,13 @@
     </tbody>
   </table>
   <p class="soft">
-    The bytes are the signatures and a bitmap of the signers. An aggregate is smaller, but a BLS
-    signature takes much longer to check than an Ed25519 signature.
+    <Text
+      value="The bytes are the signatures and a bitmap of the signers. An aggregate is smaller, but
+      a BLS signature takes much longer to check than an Ed25519 signature."
+    />
   </p>
   {#each evidenceTexts(n) as text (text)}
-    <p>{text}</p>
+    <p><Text value={text} /></p>
   {/each}
 </details>
 

@@ -95,8 +95,8 @@ export const orderSchema = v.strictObject({
   /** Counts from 0 in each edition of the delegation. */
   number: v.pipe(countSchema, v.maxValue(authorityLimits.numberMax)),
   door: doorSchema,
-  /** SHA-256 of the charter: all else that the facilitators have ordered. The server never sees the charter. */
-  charter: hexSchema(64),
+  /** SHA-256 of the room config: all else that the facilitators have ordered. The server never sees the room config. */
+  roomConfig: hexSchema(64),
   /** The public key of the founder or of a deputy. */
   signerKey: hexSchema(64),
   /** That key's signature of {@link orderText}. */
@@ -222,9 +222,9 @@ export function delegationText(delegation: Omit<Delegation, 'signature'>): strin
 
 /** What a facilitator signs. */
 export function orderText(order: Omit<SignedOrder, 'signature'>): string {
-  const { delegation, number, door, charter, signerKey } = order;
+  const { delegation, number, door, roomConfig, signerKey } = order;
   const people = [door.admitted, door.removed].map((ids) => ids.join(','));
-  const words = [number, charter, signerKey, door.entry, ...people, delegationText(delegation)];
+  const words = [number, roomConfig, signerKey, door.entry, ...people, delegationText(delegation)];
   const hall = door.hall?.members.join(',') ?? 'none';
   return `synod/order/1 ${words.join(' ')} guests:${door.admittedGuests} hall:${hall}`;
 }

@@ -1,13 +1,13 @@
 /**
  * Which names are valid, and which two names look the same to people. The form, the signaling server and the
- * charter share these rules, so that none refuses a name that another accepted. Links carry no names.
+ * room config share these rules, so that none refuses a name that another accepted. Links carry no names.
  */
 import * as v from 'valibot';
 
 export const nameLimits = {
   /** Marks, joiners and skin tones count as part of the letter before them. */
   lettersMax: 24,
-  /** In UTF-8. A charter holds many names. */
+  /** In UTF-8. A room config holds many names. */
   bytesMax: 96,
 } as const;
 
@@ -33,7 +33,7 @@ export const flattened = (text: string): string =>
   text.replace(markRepeated, '$1').replace(accentsTooMany, '$1').replace(marksTooMany, '$1');
 
 /**
- * Repeats until nothing changes. A name is parsed at every hop, and a signed charter must not change by that: one
+ * Repeats until nothing changes. A name is parsed at every hop, and a signed room config must not change by that: one
  * guest's name would make every tab refuse the next epoch.
  */
 function clean(text: string): string {

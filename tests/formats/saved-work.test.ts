@@ -5,7 +5,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { browserNotes } from '#runtime/tab/storage/site-data.ts';
+import { browserStorage } from '#runtime/tab/storage/site-data.ts';
 import { codeInLink } from '#features/own-code/judge/link.ts';
 import { Draft } from '#features/own-code/ui/editor/draft.svelte.ts';
 import { studentDraft } from '#features/own-code/ui/own-file/draft.ts';
@@ -28,10 +28,10 @@ const raft = 'function onTimer(name: string) {}\n';
 const lie = 'function lie(to: Id, message: Message): Message[] {\n  return [];\n}\n';
 
 beforeAll(() => {
-  for (const [key, text] of Object.entries(saved.notes)) browserNotes.set(key, text);
+  for (const [key, text] of Object.entries(saved.notes)) browserStorage.set(key, text);
 });
 afterAll(() => {
-  for (const key of Object.keys(saved.notes)) browserNotes.drop(key);
+  for (const key of Object.keys(saved.notes)) browserStorage.drop(key);
 });
 
 test('the draft of a Raft opens with its earlier texts and its passed stages', () => {

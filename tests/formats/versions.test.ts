@@ -12,7 +12,7 @@ import { checkTranscript } from '#runtime/replay/verify/transcript.ts';
 import { scriptFrom } from '#runtime/simulator/scripts/script-check.ts';
 import { scriptIn } from '#runtime/simulator/scripts/script-link.ts';
 import { SeatRecords } from '#runtime/tab/storage/seat-records.ts';
-import { browserNotes } from '#runtime/tab/storage/site-data.ts';
+import { browserStorage } from '#runtime/tab/storage/site-data.ts';
 import { formatProblem, formats, type Format } from '#runtime/version/formats.ts';
 import { runIn } from '#ui/screens/saved-run/workshop-file.ts';
 import { agendaVersion, type Agenda } from '#features/workshop/lessons/agenda.ts';
@@ -84,10 +84,10 @@ const agendaOf = (version: number) => ({ version, items: [{ type: 'unknown' }] }
 
 function listAgendas(version: number) {
   const note = JSON.stringify({ agenda: agendaOf(version) });
-  browserNotes.set('synod-agenda/other', note);
+  browserStorage.set('synod-agenda/other', note);
   expect(keptAgendas().map(({ id }) => id)).not.toContain('other');
   const problems = keptAgendaProblems();
-  expect(browserNotes.get('synod-agenda/other')).toBe(note);
+  expect(browserStorage.get('synod-agenda/other')).toBe(note);
   return problems.join();
 }
 

@@ -85,7 +85,7 @@ export async function watchers(
     for (const tab of all) await linked(tab, all.length - 1);
     await tell('all linked with all');
     await first.inPage(({ synod }) =>
-      synod.screen?.session.keeper.order(() => ({ relayed: true })),
+      synod.screen?.session.configStore.order(() => ({ relayed: true })),
     );
     for (const tab of voters) await linked(tab, seats);
     await tell('by relays');

@@ -2,7 +2,7 @@
 import type { ProfileName } from '#protocols/shared/contract/timing.ts';
 import type { RoomProtocolName } from '#protocols/registry.ts';
 import { roomHash } from '#ui/base/addresses/addresses.ts';
-import type { Orders } from '#ui/panels/facilitator/orders.ts';
+import type { FacilitatorActions } from '#ui/panels/facilitator/orders.ts';
 import type { CommandLine } from '#ui/cluster/model/story/commands.ts';
 import { Person } from './person.ts';
 import type { DeviceTraits } from './world/device.ts';
@@ -65,7 +65,7 @@ export class Classroom {
   }
 
   /** The founder's buttons. */
-  get orders(): Orders {
+  get orders(): FacilitatorActions {
     const { screen, place } = this.founder;
     if (!screen) throw new RoomFailure('outside', `the founder sees ${JSON.stringify(place)}`);
     return screen.orders;

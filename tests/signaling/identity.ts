@@ -69,7 +69,7 @@ export function orderOf(code: string, founder: Identity, terms: OrderTerms = {})
       admittedGuests: packIds(idsOf(terms.admittedGuests)),
       ...(terms.hall && { hall: { members: idsOf(terms.hall) } }),
     },
-    charter: '0'.repeat(64),
+    roomConfig: '0'.repeat(64),
     signerKey: by.member.publicKey,
   };
   return { ...unsigned, signature: by.sign(orderText(unsigned)) };

@@ -17,7 +17,7 @@ export type WatchEvent =
     };
 
 /** What a replica tells after a step. With these `events`, nothing is missing up to `index`. */
-export interface WatchNews {
+export interface WatchUpdate {
   readonly events: readonly WatchEvent[];
   readonly index: number;
 }
@@ -40,7 +40,7 @@ function write(values: Values, key: string, value: string | null): void {
 export class ChangeFeed {
   readonly #service: Service;
   readonly #prefixes: readonly string[];
-  readonly #tell: (news: WatchNews) => void;
+  readonly #tell: (news: WatchUpdate) => void;
   /** Oldest first. A `load` has the watched keys as the service has loaded them. */
   #held: (WatchEvent | { readonly type: 'load'; readonly values: Values })[];
 
@@ -52,7 +52,7 @@ export class ChangeFeed {
   constructor(
     service: Service,
     { prefixes, committed }: { readonly prefixes: readonly string[]; readonly committed: number },
-    tell: (news: WatchNews) => void,
+    tell: (news: WatchUpdate) => void,
   ) {
     this.#service = service;
     this.#prefixes = prefixes;
@@ -115,7 +115,7 @@ export class KeyWatch {
   readonly values: Values = new Map();
 
   /** Returns the events of `news` that are new. */
-  addNews({ events, index }: WatchNews): readonly WatchEvent[] {
+  addNews({ events, index }: WatchUpdate): readonly WatchEvent[] {
     // News for an earlier watch may still be on its way.
     if (this.index < 0 && events[0]?.type !== 'gap') return [];
     const fresh: WatchEvent[] = [];

@@ -2,7 +2,7 @@
  * The sheets and buttons by which a room gets other facilitators. Each needs a second person, so only real tabs can draw
  * them. The rules are in room-simulation/stories/authority.test.ts.
  */
-import { abandonedAfterMs } from '#runtime/room/charter/attendance.ts';
+import { abandonedAfterMs } from '#runtime/room/config/attendance.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { patienceMs } from '../helpers/patience.ts';
 import { expectLinked, giveName, lever, openLobby, press, type Tab } from '../helpers/room.ts';

@@ -2,7 +2,7 @@
  * The sheet of the draw, and both ways back to the big room. A draw needs four guests with links, so only real tabs can
  * show them. What the groups do meanwhile is in room-simulation/stories/groups.test.ts.
  */
-import { abandonedAfterMs } from '#runtime/room/charter/attendance.ts';
+import { abandonedAfterMs } from '#runtime/room/config/attendance.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { patienceMs } from '../helpers/patience.ts';

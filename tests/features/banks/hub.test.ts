@@ -36,7 +36,7 @@ function openHub(name: SceneName, absent?: number) {
       random: () => 0,
       run: () => expect.unreachable(),
       say: (to, { type }) => void (type === 'bankErrand' && errands.push(to)),
-      tellAll: () => undefined,
+      broadcast: () => undefined,
     },
     game,
   );

@@ -64,7 +64,7 @@ export class Attacker {
   #isStopped = false;
 
   constructor(session: RoomSession, plan: Plan) {
-    const { run, options, keeper, members } = session;
+    const { run, options, configStore, members } = session;
     if (!run) throw new Error('the attacker has no epoch');
     const { protocol, cluster } = run.setting;
     if (!isBuiltIn(protocol)) throw new Error('the attacker knows only built-in protocols');
@@ -89,7 +89,7 @@ export class Attacker {
     );
     const { drawer } = this.#messages;
     drawer.remember('cluster', cluster);
-    drawer.remember('charter', { type: 'charter', signed: keeper.newest });
+    drawer.remember('roomConfig', { type: 'roomConfig', signed: configStore.newest });
     for (const { id } of members.all()) drawer.remember('id', id);
     const heard = new Set<string>();
     onTaken(session, (from, message) => {
@@ -200,5 +200,5 @@ const mayRelay = (rule: MessageRule): boolean => isRelayable(rule, '' as MemberI
 function ignoreRemoval(session: RoomSession): void {
   session.leave = () => undefined;
   session.mesh.leave = () => undefined;
-  session.keeper.offer = () => Promise.resolve(null);
+  session.configStore.offer = () => Promise.resolve(null);
 }

@@ -60,8 +60,8 @@ export class HallAttack {
     const members = [...room.honest, room.hostile.watcher, room.hostile.seat].map(({ id }) => id);
     const { code, version } = await host.tab.inPage(async ({ synod }, ids) => {
       if (!synod.screen) throw new Error('the facilitator is in no room');
-      const { keeper, options } = synod.screen.session;
-      await keeper.orderDoor((door) => ({ ...door, hall: { members: ids } }));
+      const { configStore, options } = synod.screen.session;
+      await configStore.orderDoor((door) => ({ ...door, hall: { members: ids } }));
       const kept = await options.seat.get('version');
       return { code: options.code, version: String(kept.ok && kept.value) };
     }, members);

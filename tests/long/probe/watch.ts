@@ -3,7 +3,7 @@ import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 import type { RaftNote } from '#protocols/raft/events.ts';
 import type { TraceBatch } from '#runtime/host/trace-wire.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
-import type { SessionNews } from '#runtime/room/session-events.ts';
+import type { SessionEvent } from '#runtime/room/session-events.ts';
 import type { ProbedPage, ClockSample, Status } from './types.ts';
 
 /** Runs in the page. */
@@ -76,7 +76,7 @@ export function watchSession(): void {
     for (const look of waiting) look();
   }
 
-  function take(news: SessionNews): void {
+  function take(news: SessionEvent): void {
     if (news.type === 'steps') {
       const batch = news.batch as TraceBatch<RaftNote>;
       if (news.from === session?.id) takeOwn(batch);

@@ -1,7 +1,7 @@
 /**
  * Keeps unique writes of this tab's client in flight. It uses the session's clock, which also works on a hidden page.
  */
-import type { SessionNews } from '#runtime/room/session-events.ts';
+import type { SessionEvent } from '#runtime/room/session-events.ts';
 import type { Ack, ProbedPage, WriterOptions } from './types.ts';
 
 /** Runs in the page. */
@@ -34,7 +34,7 @@ export function installWriter(): void {
     else page.synod.screen?.session.options.clock.setTimeout(submit, wait);
   }
 
-  function take(news: SessionNews): void {
+  function take(news: SessionEvent): void {
     if (news.type !== 'settled') return;
     const { id, index, result } = news;
     const write = asked.get(id);

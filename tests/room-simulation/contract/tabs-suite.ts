@@ -135,8 +135,8 @@ export function broadcastSuite(test: RigTest): void {
 
 export function notesSuite(test: RigTest): void {
   for (const [kind, otherKind] of [
-    ['browserNotes', 'tabNotes'],
-    ['tabNotes', 'browserNotes'],
+    ['browserStorage', 'tabStorage'],
+    ['tabStorage', 'browserStorage'],
   ] as const) {
     test(`${kind} are set, listed and dropped, and outlast their page`, async (rig) => {
       const notes = rig.platform[kind];

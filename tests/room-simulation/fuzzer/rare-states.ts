@@ -29,7 +29,7 @@ export const rareStates = {
   'a write without an outcome': ({ view }) =>
     view?.commands.some(({ state }) => state === 'unknown'),
   'an order of a deputy': ({ screen }) =>
-    screen?.session.charter?.changes.some(
+    screen?.session.roomConfig?.changes.some(
       ({ by, count }) => by !== screen.session.founder && count > 0,
     ),
   'a guest who waits at the door': sees('waiting'),

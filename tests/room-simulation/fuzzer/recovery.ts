@@ -275,11 +275,11 @@ export class Recovery {
 
   /** An order that keeps the room from serving. A deputy's order may arrive at any time. */
   #orderLeft(): string | null {
-    const { frozen, partition, split, conductor, activities } = this.#session?.charter ?? {};
+    const { frozen, partition, split, conductor, activities } = this.#session?.roomConfig ?? {};
     const left = Object.entries({ frozen, partition, split, conductor, ...activities }).find(
       ([, value]) => value,
     );
-    return left ? `the charter still has ${left[0]}` : null;
+    return left ? `the room config still has ${left[0]}` : null;
   }
 
   #undo(people: readonly Person[]): void {
@@ -294,13 +294,13 @@ export class Recovery {
       for (const session of person.sessions) undoPresses(session);
     }
     const { screen, view } = room.founder;
-    const charter = screen?.session.charter;
-    if (!screen || !charter) return;
+    const roomConfig = screen?.session.roomConfig;
+    if (!screen || !roomConfig) return;
     const { orders, lessons } = screen;
-    if (charter.frozen !== null) void orders.freeze(false);
-    if (charter.partition) void orders.healAll();
-    if (charter.split) void orders.callBack();
-    if (charter.conductor) void lessons.lead.give({ type: 'leave' });
+    if (roomConfig.frozen !== null) void orders.freeze(false);
+    if (roomConfig.partition) void orders.healAll();
+    if (roomConfig.split) void orders.callBack();
+    if (roomConfig.conductor) void lessons.lead.give({ type: 'leave' });
     else void screen.runningActivity('room')?.set(() => null);
     if (view?.door?.entry !== 'open') void orders.setEntry('open');
     if (view?.people.isBlank) void orders.blankWall(false);

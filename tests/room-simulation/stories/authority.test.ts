@@ -3,7 +3,7 @@ import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { expect, test } from 'vitest';
 import { orderText, type SignedOrder } from '#signaling/rules/authority.ts';
 import type { ToTab } from '#signaling/rules/messages.ts';
-import { abandonedAfterMs } from '#runtime/room/charter/attendance.ts';
+import { abandonedAfterMs } from '#runtime/room/config/attendance.ts';
 import { absenceSentence, thawSentence } from '#ui/cluster/status/words.ts';
 import { present } from '../../setup/present.ts';
 import type { Classroom } from '../classroom.ts';
@@ -24,7 +24,7 @@ test('[T1] a guest cannot throw the founder out, by an order or by a goodbye', (
     const linksOn = ({ view }: Person) =>
       view?.members.filter(({ link }) => link?.state === 'up').length;
     await expectOnScreens(room, room.people, linksOn, 2);
-    const real = await waitFor(room, 1_000, () => session.keeper.newest);
+    const real = await waitFor(room, 1_000, () => session.configStore.newest);
     void ordersOf(cleo).delegate(session.id);
     void ordersOf(cleo).remove(session.founder);
     const door = { ...real.order.door, removed: [session.founder] };
@@ -33,7 +33,7 @@ test('[T1] a guest cannot throw the founder out, by an order or by a goodbye', (
       { ...real.order, number: 999, door },
       { ...real.order, delegation },
     ]) {
-      session.router.broadcast({ type: 'charter', signed: { ...real, order } });
+      session.router.broadcast({ type: 'roomConfig', signed: { ...real, order } });
     }
     const refusedOn = (person: Person) => sessionOf(person).guard.budgets.refused.get(session.id);
     await expectOnScreens(room, [ana, ben], refusedOn, 2);
@@ -46,12 +46,12 @@ test('[T1] a guest cannot throw the founder out, by an order or by a goodbye', (
 /** The room's next order, signed by `signer`. It opens the hall, and only facilitators stay members. */
 async function hallOrderBy(room: Classroom, signer: Person): Promise<SignedOrder> {
   const { order, options } = sessionOf(signer);
-  const { delegation, number, door, charter } = present(order);
+  const { delegation, number, door, roomConfig } = present(order);
   const unsigned = {
     delegation,
     number: number + 1,
     door: { ...door, hall: { members: [] } },
-    charter,
+    roomConfig,
     signerKey: bytesToHex(options.seat.signer.publicKey),
   };
   const signing = options.seat.signer.sign(utf8ToBytes(orderText(unsigned)));

@@ -74,7 +74,7 @@ describe('the facilitator reloads in the middle of an order', () => {
         await room.pass(2_000);
         const session = sessionOf(wall);
         void lessonsOf(wall).lead.give({ type: 'leave' });
-        await catchMoment(room, () => session.charter?.genesis?.genesis.epoch === 2);
+        await catchMoment(room, () => session.roomConfig?.genesis?.genesis.epoch === 2);
         wall.tab.reload();
         await room.pass(settleMs);
         const shown = { epoch: epochOn(ben), isInLesson: lessonsOf(ben).isOn };
@@ -152,7 +152,7 @@ test.each(['waits', 'has just begun'])('everybody reloads while a new epoch %s',
     send(ben, 'put during = x');
     orderEpoch(ana);
     await catchMoment(room, () =>
-      moment === 'waits' ? sessionOf(ben).charter?.next : session.run?.genesis.epoch === 2,
+      moment === 'waits' ? sessionOf(ben).roomConfig?.next : session.run?.genesis.epoch === 2,
     );
     for (const { tab } of room.people) tab.reload('killed');
     await room.pass(5_000);

@@ -241,7 +241,7 @@ describe('state that was sent only once', () => {
       { people: people(2), bots: 1 },
     ));
 
-  test("bots stay reachable when a deputy's lesson drops them from the charter", () =>
+  test("bots stay reachable when a deputy's lesson drops them from the room config", () =>
     inRoom(
       async (room, [ana, ben]) => {
         void room.orders.delegate(sessionOf(ben).id);

@@ -54,7 +54,7 @@ const agendaOf = (...items: AgendaItem[]): Agenda => ({ version: 1, title: 'Woch
 async function prepare(room: Classroom, agenda: Agenda): Promise<void> {
   await beWall(room);
   present(lessonsOf(room.founder).conducting).followAgenda(agenda);
-  // In a lobby, a tab looks at its agenda when the charter changes.
+  // In a lobby, a tab looks at its agenda when the room config changes.
   void room.orders.chooseProfile('lecture');
 }
 

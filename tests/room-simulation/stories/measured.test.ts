@@ -128,12 +128,17 @@ describe('messages beside theory', () => {
 });
 
 /** Presses *Check what clients saw*, and waits for the verdict. */
-async function inquire(room: Classroom, asker: Person, { local = false } = {}) {
-  present(asker.screen).inquire(local);
+async function startLinearizabilityCheck(room: Classroom, asker: Person, { local = false } = {}) {
+  present(asker.screen).startLinearizabilityCheck(local);
   await room.pass(500);
   return waitFor(room, screensMsMax, () => {
-    const { inquiry } = viewOf(asker);
-    return inquiry.state === 'done' && { ...inquiry, notes: inquiry.notes.join(' ') };
+    const { linearizability } = viewOf(asker);
+    return (
+      linearizability.state === 'done' && {
+        ...linearizability,
+        notes: linearizability.notes.join(' '),
+      }
+    );
   });
 }
 
@@ -159,12 +164,14 @@ describe('what clients saw', () => {
       await room.pass(500);
       expect((await ask(room, cutOff, 'get colour by local')).outcome).toContain('= teal');
 
-      expect(await inquire(room, leader)).toMatchObject({
+      expect(await startLinearizabilityCheck(room, leader)).toMatchObject({
         verdict: 'ok',
         title: expect.stringContaining('One order explains every answer'),
         notes: expect.stringContaining('by 3 clients'),
       });
-      const { verdict, title, notes, witness } = await inquire(room, leader, { local: true });
+      const { verdict, title, notes, witness } = await startLinearizabilityCheck(room, leader, {
+        local: true,
+      });
       expect(verdict).toBe('violation');
       expect(title).toContain('No order of these operations explains');
       expect(notes).toContain('Reads by “local” were judged');
@@ -188,14 +195,14 @@ describe('what clients saw', () => {
       await room.pass(1_000);
       for (const stop of stops) stop();
       await room.pass(1_000);
-      const { verdict, notes } = await inquire(room, ana);
+      const { verdict, notes } = await startLinearizabilityCheck(room, ana);
       expect(verdict).toBe('ok');
       const [, judged] = present(/Judged: (\d+) operations on 4 keys by 3 clients/.exec(notes));
       expect(Number(judged)).toBeGreaterThan(100);
 
       ben.tab.close();
       await room.pass(1_000);
-      const later = await inquire(room, ana);
+      const later = await startLinearizabilityCheck(room, ana);
       expect(later.notes).toContain('Ben sent commands from a tab that was closed');
     }));
 });

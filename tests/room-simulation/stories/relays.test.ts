@@ -36,7 +36,7 @@ test('watchers get all news along a tree, which repairs itself when one leaves, 
     async (room, [ana, ben]) => {
       const voters = [...room.people];
       // The facilitator's tab does this by itself once there are too many people for all links.
-      void sessionOf(ana).keeper.order(() => ({ relayed: true }));
+      void sessionOf(ana).configStore.order(() => ({ relayed: true }));
       const watchers = [room.invite(), room.invite(), room.invite()];
       await expectOnScreens(room, watchers, epochOn, 1);
       await expectTree(room, voters, watchers);

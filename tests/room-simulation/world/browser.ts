@@ -1,6 +1,6 @@
 /** What the tabs of one browser share: IndexedDB, notes, Web Locks and broadcast channels. */
 import * as fakeIndexedDb from 'fake-indexeddb';
-import type { Locks, Notes, TabChannel } from '#runtime/platform/platform.ts';
+import type { Locks, KeyValueStorage, TabChannel } from '#runtime/platform/platform.ts';
 import type { Device } from './device.ts';
 import type { Thread } from './thread.ts';
 
@@ -13,7 +13,7 @@ for (const [name, value] of Object.entries(fakeIndexedDb)) {
 const hopMs = 1;
 
 /** A page that has ended writes nothing. */
-export const notesOf = (texts: Map<string, string>, page: Thread): Notes => ({
+export const notesOf = (texts: Map<string, string>, page: Thread): KeyValueStorage => ({
   get: (key) => texts.get(key) ?? null,
   set: (key, value) => page.isAlive && Boolean(texts.set(key, value)),
   drop: (key) => void (page.isAlive && texts.delete(key)),

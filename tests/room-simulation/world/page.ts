@@ -37,8 +37,8 @@ export class Page {
     this.thread = thread;
     this.platform = {
       ...this.#platformOf(thread),
-      browserNotes: notesOf(browser.notes, thread),
-      tabNotes: notesOf(tab.notes, thread),
+      browserStorage: notesOf(browser.notes, thread),
+      tabStorage: notesOf(tab.notes, thread),
       locks: () => locks,
       openChannel: (name) => browser.openChannel(thread, name),
       openSocket: (_, events) => {

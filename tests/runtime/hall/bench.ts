@@ -8,7 +8,7 @@ import { HallGuest } from '#runtime/hall/guest.ts';
 import { HallHost, type HallHostNews } from '#runtime/hall/host.ts';
 import type { HallLine, HallLineEvent, HallStore } from '#runtime/hall/line.ts';
 import type { HallPut } from '#runtime/hall/messages.ts';
-import { textSignerOf } from '#runtime/room/charter/charter.ts';
+import { textSignerOf } from '#runtime/room/config/room-config.ts';
 import { createIdentity, createSigner, type Identity } from '#runtime/room/seats/identity.ts';
 import { browserThread } from '#runtime/platform/browser-thread.ts';
 import { hallSchemas, type HallView } from '#features/workshop/lessons/public-view.ts';
@@ -60,7 +60,7 @@ export class HallBench {
       delegation,
       number: 0,
       door: { ...openDoor, ...door },
-      charter: '0'.repeat(64),
+      roomConfig: '0'.repeat(64),
     };
     return (this.order = await signOrder(terms, signer));
   }

@@ -153,7 +153,7 @@ describe('a lie that fails ends with a sentence and a line, and the replica is h
     ['a negative view', lieOf(`message.statement.body.view = -1;${then}`), /view cannot be -1/, 3],
     [
       'a text to sign',
-      lieOf(`message.statement.body = { kind: 'charter' };${then}`),
+      lieOf(`message.statement.body = { kind: 'room config' };${then}`),
       /kind must be "COMMIT"/,
       3,
     ],
@@ -166,13 +166,13 @@ describe('a lie that fails ends with a sentence and a line, and the replica is h
     ],
     [
       'a signed field that every object inherits',
-      lieOf(`message.statement.body.valueOf = 'a charter';${then}`),
+      lieOf(`message.statement.body.valueOf = 'a room config';${then}`),
       /it has no field statement\.body\.valueOf/,
       3,
     ],
     [
       'a field beside a signature',
-      lieOf(`message.statement.proof = 'a charter';${then}`),
+      lieOf(`message.statement.proof = 'a room config';${then}`),
       /is no message of PBFT/,
       3,
     ],

@@ -8,7 +8,7 @@ import {
   unpackSections,
   type Bytes,
 } from '#runtime/mesh/framing.ts';
-import { farewells } from '#runtime/mesh/farewells.ts';
+import { farewells } from '#runtime/mesh/close-reasons.ts';
 import { decodeHello } from '#runtime/mesh/hello.ts';
 import { meshLimits } from '#runtime/mesh/limits.ts';
 import { parseIntroduction } from '#runtime/mesh/signaling.ts';

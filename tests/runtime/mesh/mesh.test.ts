@@ -14,7 +14,7 @@ import {
 } from './members.ts';
 import { settled, until, untilLinked } from './until.ts';
 import { WatchedSource } from './watched-source.ts';
-import type { Farewell } from '#runtime/mesh/farewells.ts';
+import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
 import { createPorts } from './ports.ts';
 
 let hub: LoopbackHub;
@@ -81,7 +81,7 @@ describe('dialling', () => {
   });
 
   test('a peer whose early hello was refused is linked once it is admitted', async () => {
-    let admits: true | Farewell = 'it went to the room of its group';
+    let admits: true | CloseReason = 'it went to the room of its group';
     a.mesh.leave('its tab was closed or reloaded');
     source = new WatchedSource(hub.source(lower.id), clock);
     source.openMs = 20;

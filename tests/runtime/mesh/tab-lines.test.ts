@@ -41,7 +41,7 @@ class Network {
     return { person, lodge };
   }
 
-  /** As when the charter no longer names a bot. */
+  /** As when the room config no longer names a bot. */
   forget(lodger: MemberId): void {
     this.#tabOf.delete(lodger);
   }

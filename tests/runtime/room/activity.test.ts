@@ -7,7 +7,7 @@ import type { Activity } from '#runtime/room/activity.ts';
 import { senders } from '#runtime/room/guard/rule.ts';
 import { sectionOf, typed } from '#runtime/room/guard/sections.ts';
 import { MessageTable } from '#runtime/room/guard/table.ts';
-import { charterMessageSchemaOf } from '#runtime/room/messages.ts';
+import { roomConfigMessageSchemaOf } from '#runtime/room/messages.ts';
 import { RoomRouter, type Routes } from '#runtime/room/router.ts';
 import { present } from '../../setup/present.ts';
 import { newKeys } from '../mesh/members.ts';
@@ -26,12 +26,12 @@ const dice: Activity<{ sides: number }, { type: 'roll'; face: number }> = {
 };
 const ben = newKeys().id;
 
-test('[T3] a charter passes only with known activities, each with a valid config', async () => {
+test('[T3] a room config passes only with known activities, each with a valid config', async () => {
   const signed = await firstOrder('ABCDEF', {}, newKeys());
   const passes = (activities: unknown, known: readonly Activity[]): boolean =>
-    v.is(charterMessageSchemaOf(known), {
-      type: 'charter',
-      signed: { ...signed, charter: { ...signed.charter, activities } },
+    v.is(roomConfigMessageSchemaOf(known), {
+      type: 'roomConfig',
+      signed: { ...signed, roomConfig: { ...signed.roomConfig, activities } },
     });
   expect([passes({}, [dice]), passes({ dice: { sides: 6 } }, [dice])]).toEqual([true, true]);
   expect(passes({ dice: { sides: 7 } }, [dice])).toBe(false);
@@ -44,10 +44,13 @@ test('[T3] a message of an unknown activity has no row', () => {
   expect(typed(section, new MessageTable([]))).toBeNull();
 });
 
-test.each(['roll', 'charter', 'steps'])('no activity can take the type %s from another', (type) => {
-  const thief = { ...dice, name: 'thief', messages: [rowOf(type)] };
-  expect(() => new MessageTable([dice, thief])).toThrow(`two messages have the type ${type}`);
-});
+test.each(['roll', 'roomConfig', 'steps'])(
+  'no activity can take the type %s from another',
+  (type) => {
+    const thief = { ...dice, name: 'thief', messages: [rowOf(type)] };
+    expect(() => new MessageTable([dice, thief])).toThrow(`two messages have the type ${type}`);
+  },
+);
 
 describe('the router', () => {
   function routerWith(routes: Partial<Routes>) {
@@ -56,7 +59,7 @@ describe('the router', () => {
     const router = new RoomRouter({
       messenger: {
         say: (_to, all) => void sent.push(...all),
-        tellAll: (one) => void sent.push(one),
+        broadcast: (one) => void sent.push(one),
       },
       table,
       routes: routes as Routes,

@@ -2,7 +2,7 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { LinkStatus } from '#runtime/mesh/transport.ts';
-import { abandonedAfterMs, Attendance } from '#runtime/room/charter/attendance.ts';
+import { abandonedAfterMs, Attendance } from '#runtime/room/config/attendance.ts';
 import { type Invitation, Invitations, invitationsShownMax } from '#runtime/room/invitations.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';
 

@@ -7,7 +7,7 @@ import { noFault } from '#runtime/controls/link-fault.ts';
 import { FaultyMesh } from '#runtime/mesh/faults.ts';
 import { TabControls } from '#runtime/room/controls.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
-import { tabNotes } from '#runtime/tab/storage/site-data.ts';
+import { tabStorage } from '#runtime/tab/storage/site-data.ts';
 import { browserPage } from '#runtime/platform/browser.ts';
 import { BareWire } from '../mesh/bare-wire.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';
@@ -26,7 +26,7 @@ function tab() {
     options: { platform: browserPage },
     mesh,
     run,
-    charter: { lies: true },
+    roomConfig: { lies: true },
     forensics: { behave: vi.fn() },
   };
   /** The number of faulty links at each declaration. */
@@ -39,7 +39,7 @@ function tab() {
 }
 
 const note = `synod-device/${self}`;
-afterEach(() => tabNotes.drop(note));
+afterEach(() => tabStorage.drop(note));
 
 test('faults that one press sets on several links are declared once', async () => {
   const { controls, declared } = tab();
@@ -80,7 +80,7 @@ test('a written lie does not start if lies were forbidden during its trial', () 
   const { controls, session } = tab();
   const behaviours = [{ what: ownLieId, to: null, with: [], when: null, source: '' }];
   controls.perform({ type: 'behave', behaviours });
-  session.charter.lies = false;
+  session.roomConfig.lies = false;
   controls.perform({ type: 'behave', behaviours });
   expect(session.forensics.behave.mock.calls).toEqual([[behaviours], [[]]]);
 });
@@ -109,7 +109,7 @@ test('[CK3] a clock ends with the other faults, also for the next reload', () =>
 test.each(['{', JSON.stringify({ ...soundDevice, clock: { rate: 0, offsetMs: 0 } })])(
   'the damaged note %s leaves the device sound',
   (text) => {
-    tabNotes.set(note, text);
+    tabStorage.set(note, text);
     expect(tab().controls.device).toEqual(soundDevice);
   },
 );

@@ -92,7 +92,7 @@ export class Guest extends TestMember {
   }
 
   say(words: string): void {
-    this.relays.messenger.tellAll(worded('stepped', words));
+    this.relays.messenger.broadcast(worded('stepped', words));
   }
 
   get peers(): readonly MemberId[] {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { withAdmitted, withEntry, withRemoved } from '#runtime/room/charter/door.ts';
+import { withAdmitted, withEntry, withRemoved } from '#runtime/room/config/door.ts';
 import { authorityLimits, openDoor } from '#signaling/rules/authority.ts';
 
 const idOf = (n: number): MemberId => n.toString(16).padStart(32, '0') as MemberId;

@@ -43,7 +43,7 @@ function open(statements: readonly Signed[] = [], rules: Accountability = pbftAc
     genesis,
     cluster: clusterOf(genesis),
     rules,
-    tellAll: (message) => told.push(message),
+    broadcast: (message) => told.push(message),
     testify: () => Promise.resolve({ slot: null, statements, certificates: [] }),
     convicted: ({ accused }) => convicted.push(accused),
     forked: (fork) => forks.push(fork),
@@ -90,7 +90,7 @@ describe('evidence', () => {
 describe('two ledgers', () => {
   test('[V2] that decide a slot differently: the evidence names exactly the two liars', async () => {
     const { book, told, forks, convicted, settled } = open();
-    book.inquire(1);
+    book.startLinearizabilityCheck(1);
     expect(book.offerDecision(seatOf(0), shown(votes([0, 2, 3], 'a')))).toBeNull();
     expect(told).toEqual([]);
     expect(book.offerDecision(seatOf(1), shown(votes([1, 2, 3], 'b')))).toBeNull();
@@ -103,7 +103,7 @@ describe('two ledgers', () => {
 
   test('[V2] a latecomer hears of both at once, and finds the same', async () => {
     const { book, told, settled } = open();
-    book.inquire(1);
+    book.startLinearizabilityCheck(1);
     book.offerDecision(seatOf(0), shown(votes([0, 2, 3], 'a')));
     book.offerDecision(seatOf(1), shown(votes([1, 2, 3], 'b')));
     await settled();
@@ -118,7 +118,7 @@ describe('two ledgers', () => {
 
   test('[V2] of two views, without the NEW-VIEW between: the evidence cannot tell, and says so once', async () => {
     const { book, forks, convicted, settled } = open();
-    book.inquire(1);
+    book.startLinearizabilityCheck(1);
     book.offerDecision(seatOf(0), shown(votes([0, 2, 3], 'a')));
     book.offerDecision(seatOf(1), shown(votes([1, 2, 3], 'b', 1)));
     await settled();
@@ -133,7 +133,7 @@ describe('two ledgers', () => {
     const knows = open([between]);
     const lacks = open();
     for (const { book } of [knows, lacks]) {
-      book.inquire(1);
+      book.startLinearizabilityCheck(1);
       book.offerDecision(seatOf(0), shown(sides[0]));
       book.offerDecision(seatOf(1), shown(sides[1]));
     }
@@ -152,7 +152,7 @@ describe('two ledgers', () => {
 
   test('[V2] evidence that comes while statements are collected starts no second trial', async () => {
     const { book, forks, settled } = open();
-    book.inquire(1);
+    book.startLinearizabilityCheck(1);
     book.offerDecision(seatOf(0), shown(votes([0, 2, 3], 'a')));
     book.offerDecision(seatOf(1), shown(votes([1, 2, 3], 'b')));
     book.found(doubleVoteOf(3));
@@ -165,7 +165,7 @@ describe('two ledgers', () => {
     const few = votes([2, 3], 'b');
     const [one, ...others] = votes([1, 2, 3], 'b');
     const forged = [{ ...one, signature: 'f'.repeat(128) }, ...others];
-    book.inquire(1);
+    book.startLinearizabilityCheck(1);
     expect(book.offerDecision(seatOf(0), shown(votes([0, 2, 3], 'a')))).toBeNull();
     expect(book.offerDecision(seatOf(1), shown(votes([1, 2, 3], 'a')))).toBeNull();
     expect(book.offerDecision(seatOf(1), shown(few))).toContain('2 signers');
@@ -193,7 +193,7 @@ describe('two ledgers', () => {
   test('votes that nobody asked for are not kept', async () => {
     const { book, forks, settled } = open();
     book.offerDecision(seatOf(0), shown(votes([0, 2, 3], 'a')));
-    book.inquire(1);
+    book.startLinearizabilityCheck(1);
     book.offerDecision(seatOf(1), shown(votes([1, 2, 3], 'b')));
     await settled();
     expect(forks).toEqual([]);
@@ -212,7 +212,7 @@ describe('two ledgers', () => {
 
     test('[E10, V2] each is compared with each: one contradiction is enough', async () => {
       const { book, forks, convicted, settled } = open([], chained);
-      book.inquire(1);
+      book.startLinearizabilityCheck(1);
       for (const one of ours) expect(book.offerDecision(seatOf(0), shown(one))).toBeNull();
       for (const one of theirs) expect(book.offerDecision(seatOf(1), shown(one))).toBeNull();
       await settled();
@@ -223,7 +223,7 @@ describe('two ledgers', () => {
 
     test('[V2] a replica that shows both sides is no fork: that needs the ledgers of two replicas', async () => {
       const { book, forks, settled } = open([], chained);
-      book.inquire(1);
+      book.startLinearizabilityCheck(1);
       for (const one of [...ours, ...theirs]) book.offerDecision(seatOf(2), shown(one));
       await settled();
       expect(forks).toEqual([]);
@@ -235,7 +235,7 @@ describe('two ledgers', () => {
 
     test('[K11] a replica that shows ever more of them for one slot is ignored', async () => {
       const { book, forks, settled } = open([], chained);
-      book.inquire(1);
+      book.startLinearizabilityCheck(1);
       for (let i = 0; i < sidesPerReplicaMax; i++) {
         book.offerDecision(seatOf(0), shown(certified([0, 2, 3], vote(100 + i, 'q'))));
       }

@@ -1,21 +1,21 @@
 import {
-  firstCharter,
-  signCharter,
+  initialRoomConfig,
+  signRoomConfig,
   textSignerOf,
-  type Charter,
-  type SignedCharter,
-} from '#runtime/room/charter/charter.ts';
+  type RoomConfig,
+  type SignedRoomConfig,
+} from '#runtime/room/config/room-config.ts';
 import type { HelloSigner } from '#runtime/mesh/hello.ts';
 import { openDoor, signDelegation } from '#signaling/rules/authority.ts';
 
-/** The first charter of the room with this code, with `change`, as its founder signs it. */
+/** The first room config of the room with this code, with `change`, as its founder signs it. */
 export async function firstOrder(
   room: string,
-  change: Partial<Charter>,
+  change: Partial<RoomConfig>,
   founder: HelloSigner,
-): Promise<SignedCharter> {
+): Promise<SignedRoomConfig> {
   const terms = { room, edition: 0, deputies: [] };
   const delegation = await signDelegation(terms, textSignerOf(founder));
-  const charter = { ...firstCharter(room), ...change };
-  return signCharter(charter, { delegation, number: 0, door: openDoor }, founder);
+  const roomConfig = { ...initialRoomConfig(room), ...change };
+  return signRoomConfig(roomConfig, { delegation, number: 0, door: openDoor }, founder);
 }

@@ -1,6 +1,6 @@
 /** A freeze lapses, but not while people step by hand. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { freezeMsMax } from '#runtime/room/charter/charter.ts';
+import { freezeMsMax } from '#runtime/room/config/room-config.ts';
 import { Freeze } from '#runtime/room/epoch/freeze.ts';
 import { PlainClock } from '#runtime/tab/clock.ts';
 

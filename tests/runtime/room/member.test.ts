@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { noFault } from '#runtime/controls/link-fault.ts';
 import { LoopbackHub } from '#runtime/mesh/loopback.ts';
-import { abandonedAfterMs } from '#runtime/room/charter/attendance.ts';
+import { abandonedAfterMs } from '#runtime/room/config/attendance.ts';
 import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
 import { muteMs, mutedWords } from '#runtime/room/guard/budgets.ts';
 import { lastWordMs, type Member, openMember } from '#runtime/room/member.ts';
@@ -101,7 +101,7 @@ afterEach(() => {
 
 test('[T2] a removed member gets the signed order, then loses its links, and gets no new ones', async () => {
   const { id, options } = eve.session;
-  await ana.session.keeper.orderDoor((door) => ({ ...door, removed: [id] }));
+  await ana.session.configStore.orderDoor((door) => ({ ...door, removed: [id] }));
   await allFollowAna(ben, eve);
   await pass(lastWordMs);
   await until('its links are gone', () => linksOf(eve).length === 0);
@@ -112,7 +112,7 @@ test('[T2] a removed member gets the signed order, then loses its links, and get
 
 test('[T2] a lock holds on the links: a spare key stays out, and a member on the list comes back', async () => {
   const admitted = [ben.session.id, eve.session.id];
-  await ana.session.keeper.orderDoor((door) => ({ ...door, entry: 'locked', admitted }));
+  await ana.session.configStore.orderDoor((door) => ({ ...door, entry: 'locked', admitted }));
   await allFollowAna(ben, eve);
   const { id, options } = eve.session;
   eve.session.leave('it left the room');
@@ -121,20 +121,23 @@ test('[T2] a lock holds on the links: a spare key stays out, and a member on the
   await until('it is back', () => linksOf(again).includes(ana.session.id));
 });
 
-test('[T1] a guest who claims to be the founder gets nothing, also from a tab that knows no charter', async () => {
+test('[T1] a guest who claims to be the founder gets nothing, also from a tab that knows no room config', async () => {
   // So it is in a group's room, if a guest is there before the member to whom it was delegated.
   for (const { session } of [ana, ben, eve]) session.leave('it left the room');
   const keys = newKeys();
   const cleo = await enter(newKeys(), 'Cleo');
   const mallory = await enter(keys, 'Mallory');
   await until('they are linked', () => linksOf(mallory).includes(cleo.session.id));
-  mallory.session.router.broadcast({ type: 'charter', signed: await firstOrder(code, {}, keys) });
+  mallory.session.router.broadcast({
+    type: 'roomConfig',
+    signed: await firstOrder(code, {}, keys),
+  });
   await until('it is refused', () => cleo.session.guard.budgets.refused.has(keys.id));
-  expect([cleo.session.charter, cleo.session.facilitators]).toEqual([null, [founder.id]]);
+  expect([cleo.session.roomConfig, cleo.session.facilitators]).toEqual([null, [founder.id]]);
 });
 
 test('[T1] without the founder a freeze ends, whatever a guest reports, and then all is as before', async () => {
-  await ana.session.keeper.order(() => ({ frozen: 1 }));
+  await ana.session.configStore.order(() => ({ frozen: 1 }));
   await allFollowAna(ben, eve);
   await until('it is frozen', () => ben.session.freeze.frozen);
   ana.session.leave('it left the room');

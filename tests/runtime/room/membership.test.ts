@@ -16,10 +16,10 @@ function tabOf(self: string, protocol: ProtocolName = 'raft', number = ++cluster
   const membership = new Membership(idsOf('abc'));
   const told: SeatsClaim[] = [];
   const talk = new MembershipExchange({
-    notes: browserPage.browserNotes,
+    notes: browserPage.browserStorage,
     self: idOf(self),
     isFacilitator: (member) => member === facilitator,
-    tellAll: (claim) => told.push(claim),
+    broadcast: (claim) => told.push(claim),
     changed: () => {},
   });
   const begin = () => talk.begin({ setting: { cluster, protocol }, membership });

@@ -107,7 +107,7 @@ describe('messages along the tree', () => {
     street.link(top, leaf);
     top.messenger.attachTo(leaf.id);
     await settled();
-    leaf.messenger.tellAll(worded('stepped', 'hello'));
+    leaf.messenger.broadcast(worded('stepped', 'hello'));
     await settled();
     const others = houses.filter((house) => house !== leaf);
     for (const { heard } of nonEmpty(others)) expect(heard).toEqual([`${leaf.id} hello`]);
@@ -120,7 +120,7 @@ describe('messages along the tree', () => {
     const side = new House(street);
     street.link(top, side);
     side.messenger.attachTo(top.id);
-    leaf.messenger.tellAll(worded('member', 'here'));
+    leaf.messenger.broadcast(worded('member', 'here'));
     await settled();
     const before = side.messages;
     side.messenger.say(leaf.id, [worded('lessonReport', 'done')]);
@@ -141,7 +141,7 @@ describe('messages along the tree', () => {
       forged[forged.length - 1] = (forged.at(-1) ?? 0) ^ 1;
       return forged;
     };
-    top.messenger.tellAll(worded('steps', 'leader'));
+    top.messenger.broadcast(worded('steps', 'leader'));
     await settled();
     expect(liar.heard).toHaveLength(1);
     expect([...third.heard, ...leaf.heard]).toEqual([]);
@@ -155,7 +155,7 @@ describe('messages along the tree', () => {
     street.link(top, stranger);
     street.houses.delete(stranger.id);
     stranger.messenger.attachTo(top.id);
-    stranger.messenger.tellAll(worded('stepped', 'hello'));
+    stranger.messenger.broadcast(worded('stepped', 'hello'));
     await settled();
     expect([...top.heard, ...second.heard]).toEqual([]);
   });
@@ -163,9 +163,9 @@ describe('messages along the tree', () => {
   test('a latecomer gets the newest message of each author on each subject, and no older one after it', async () => {
     const [top, second, third, late] = houses;
     street.chain(top, second, third);
-    third.messenger.tellAll(worded('member', 'one'));
-    third.messenger.tellAll(worded('member', 'two'));
-    top.messenger.tellAll(worded('stepped', 'gone by'));
+    third.messenger.broadcast(worded('member', 'one'));
+    third.messenger.broadcast(worded('member', 'two'));
+    top.messenger.broadcast(worded('stepped', 'gone by'));
     await settled();
     street.link(second, late);
     late.messenger.attachTo(second.id);
@@ -176,7 +176,7 @@ describe('messages along the tree', () => {
   test('[K11] a member that asks for them again and again gets them only a few times', async () => {
     const [top, second, , late] = houses;
     street.chain(top, second);
-    second.messenger.tellAll(worded('member', 'one'));
+    second.messenger.broadcast(worded('member', 'one'));
     await settled();
     street.link(top, late);
     for (let i = 0; i < 30; i++) late.messenger.attachTo(top.id);
@@ -193,7 +193,7 @@ describe('messages along the tree', () => {
       street.chain(top, liar, victim);
       const held: Uint8Array[] = [];
       street.tamper = (from, bytes) => (from === top.id && held.push(bytes) ? null : bytes);
-      for (let i = 0; i < 200; i++) top.messenger.tellAll(worded('device', `${i}`));
+      for (let i = 0; i < 200; i++) top.messenger.broadcast(worded('device', `${i}`));
       await until('all are written', () => held.length === 200);
       for (const bytes of [...held, ...held])
         victim.messenger.onSection(liar.id, { kind: 'relayed', bytes });
@@ -208,7 +208,7 @@ describe('messages along the tree', () => {
     test('[T5] an author that floods is muted by its parent, and no forwarder is blamed', async () => {
       const [top, second, flooder] = houses;
       street.chain(top, second, flooder);
-      for (let i = 0; i < 200; i++) flooder.messenger.tellAll(worded('device', `${i}`));
+      for (let i = 0; i < 200; i++) flooder.messenger.broadcast(worded('device', `${i}`));
       await until('it is muted', () => second.guard.budgets.isMuted(flooder.id));
       await until('its burst is forwarded', () => top.heard.length === 8);
       expect(top.guard.budgets.refused.size).toBe(0);
@@ -250,7 +250,7 @@ describe('messages along the tree', () => {
     street.chain(watcher, ben);
     street.chain(watcher, other);
     ana.messenger.tellScreens(worded('steps', 'I lead'));
-    other.messenger.tellAll(worded('member', 'hello'));
+    other.messenger.broadcast(worded('member', 'hello'));
     await settled();
     expect(other.heard).toEqual([`${ana.id} I lead`]);
     expect(ben.heard).toEqual([`${other.id} hello`]);

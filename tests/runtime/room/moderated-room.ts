@@ -1,12 +1,12 @@
-/** What moderation reads of a session, without links: members, a charter and a door. */
+/** What moderation reads of a session, without links: members, a room config and a door. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { firstCharter } from '#runtime/room/charter/charter.ts';
+import { initialRoomConfig } from '#runtime/room/config/room-config.ts';
 import { Members } from '#runtime/room/members.ts';
 import { Moderation } from '#runtime/room/moderation/moderation.ts';
 import type { Moderate } from '#runtime/room/moderation/orders.ts';
 
 export class ModeratedRoom {
-  charter = firstCharter('ABCDEF');
+  roomConfig = initialRoomConfig('ABCDEF');
   door = { removed: [] as readonly MemberId[] };
   readonly members = new Members();
   readonly moderation: Moderation = new Moderation(this);
@@ -21,8 +21,8 @@ export class ModeratedRoom {
   }
 
   order(change: Moderate): void {
-    const { moderation } = this.charter;
-    this.charter = { ...this.charter, moderation: { ...moderation, ...change(moderation) } };
+    const { moderation } = this.roomConfig;
+    this.roomConfig = { ...this.roomConfig, moderation: { ...moderation, ...change(moderation) } };
   }
 
   remove(id: MemberId): void {

@@ -1,16 +1,16 @@
-/** The epoch that waits in a charter, and the orders that change it. */
+/** The epoch that waits in a room config, and the orders that change it. */
 import { bytesToHex } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import { openDoor } from '#signaling/rules/authority.ts';
 import {
-  type Charter,
-  charterProblem,
-  firstCharter,
+  type RoomConfig,
+  roomConfigProblem,
+  initialRoomConfig,
   type NextEpoch,
   signGenesis,
-} from '#runtime/room/charter/charter.ts';
-import { dealFor, withEpoch, withNext, withoutRemoved } from '#runtime/room/charter/next-epoch.ts';
+} from '#runtime/room/config/room-config.ts';
+import { dealFor, withEpoch, withNext, withoutRemoved } from '#runtime/room/config/next-epoch.ts';
 import { type Genesis, genesisSchema } from '#runtime/room/epoch/genesis.ts';
 import { type Keys, newKeys } from '../mesh/members.ts';
 import { firstOrder } from './first-order.ts';
@@ -46,18 +46,18 @@ function nextOf(seats: readonly Keys[], change: Partial<Genesis> = {}): NextEpoc
   return { draft, bots: [], toHall: [] };
 }
 
-const waiting = (next: NextEpoch): Charter => withNext(firstCharter(room), next);
+const waiting = (next: NextEpoch): RoomConfig => withNext(initialRoomConfig(room), next);
 const seatsIn = (next: NextEpoch | null) => next?.draft.roster.map(({ id }) => id);
 
 test('an equal plan keeps the draft with its random keys, and another plan replaces it', () => {
   const dealt = () => nextOf([ana, ben, cleo, dan], { protocol: 'commoncoin' });
-  const charter = waiting(dealt());
-  expect(withNext(charter, dealt())).toEqual(charter);
-  expect(seatsIn(withNext(charter, nextOf([ana])).next)).toEqual([ana.id]);
+  const roomConfig = waiting(dealt());
+  expect(withNext(roomConfig, dealt())).toEqual(roomConfig);
+  expect(seatsIn(withNext(roomConfig, nextOf([ana])).next)).toEqual([ana.id]);
 });
 
 test('the order ends a freeze', () => {
-  const frozen = { ...firstCharter(room), frozen: 1, byHand: true };
+  const frozen = { ...initialRoomConfig(room), frozen: 1, byHand: true };
   expect(withNext(frozen, nextOf([ana]))).toMatchObject({ frozen: null, byHand: false });
 });
 
@@ -73,18 +73,18 @@ test('removed people and bots lose their seats, as long as the protocol has enou
 
 test('voters go to the hall with the epoch that begins, unless it has a seat for them after all', async () => {
   const first = waiting({ ...nextOf([ana, cleo]), toHall: [ben.id] });
-  const charter = withNext(first, { ...nextOf([ana]), toHall: [cleo.id] });
+  const roomConfig = withNext(first, { ...nextOf([ana]), toHall: [cleo.id] });
   const door = { ...openDoor, hall: { members: [ben.id, cleo.id, dan.id] } };
   const signed = await signGenesis(nextOf([ana, cleo]).draft, ana);
-  const after = withEpoch({ charter, door }, signed, ana.id, []);
-  expect(after.charter).toMatchObject({ genesis: signed, next: null });
+  const after = withEpoch({ roomConfig, door }, signed, ana.id, []);
+  expect(after.roomConfig).toMatchObject({ genesis: signed, next: null });
   expect(after.door.hall?.members).toEqual([cleo.id, dan.id]);
 });
 
 test('a draft that would not hold as a genesis is refused', async () => {
   const genesis = await signGenesis(nextOf([ana], { epoch: 1 }).draft, ana);
   const problemOf = async (next: NextEpoch) =>
-    charterProblem(await firstOrder(room, { genesis, next }, ana), {
+    roomConfigProblem(await firstOrder(room, { genesis, next }, ana), {
       code: room,
       founder: ana.id,
       platform: browserThread,

@@ -1,7 +1,7 @@
 /** A second device of the founder, in a hall that has read the code from the projector. */
 import { beforeEach, expect, test } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { Pairing, pairingMsMax, pairingNumber } from '#runtime/room/charter/pairing.ts';
+import { Pairing, pairingMsMax, pairingNumber } from '#runtime/room/config/pairing.ts';
 import { browserThread } from '#runtime/platform/browser-thread.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';
 
@@ -32,7 +32,7 @@ function numberOn(id: MemberId): string | null {
 beforeEach(() => {
   clock = new ManualClock();
   deputies = [];
-  const keeper = {
+  const configStore = {
     get facilitators() {
       return [ana, ...deputies];
     },
@@ -46,7 +46,7 @@ beforeEach(() => {
       self,
       founder: ana,
       clock,
-      keeper,
+      configStore,
       say: (to, message) => tab(to).onMessage(self, message),
       changed: () => undefined,
     });

@@ -8,7 +8,7 @@ import { PeerServerConnector } from '#runtime/room/entry/peer-server-connector.t
 import { createSeat, forgetSeat, type Seat } from '#runtime/room/seats/seats.ts';
 import { SignalingClient, type SignalingEvent } from '#runtime/room/entry/signaling-client.ts';
 import { PlainClock } from '#runtime/tab/clock.ts';
-import { textSignerOf } from '#runtime/room/charter/charter.ts';
+import { textSignerOf } from '#runtime/room/config/room-config.ts';
 import {
   openDoor,
   signDelegation,
@@ -109,7 +109,7 @@ async function claim(id: string): Promise<void> {
 async function orderBy({ seat }: Tab, room: string, door: Door, number = 1): Promise<SignedOrder> {
   const signer = textSignerOf(seat.signer);
   const delegation = await signDelegation({ room, edition: 0, deputies: [] }, signer);
-  return signOrder({ delegation, number, door, charter: '0'.repeat(64) }, signer);
+  return signOrder({ delegation, number, door, roomConfig: '0'.repeat(64) }, signer);
 }
 
 /** A room of Ana's, with Ben in it. */

@@ -2,7 +2,7 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { describe, expect, test } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { CharterKeeper } from '#runtime/room/charter/charter-keeper.ts';
+import type { RoomConfigStore } from '#runtime/room/config/config-store.ts';
 import type { Genesis } from '#runtime/room/epoch/genesis.ts';
 import { partBytesMax, recordedBytesMax } from '#runtime/room/recording/lives.ts';
 import type { LifeLine, SavedLine } from '#runtime/room/recording/lines.ts';
@@ -33,12 +33,12 @@ const shown = (line: SavedLine): string =>
 
 const clock = new PlainClock();
 
-/** `charter.recorded` may change later, as in a room. */
+/** `roomConfig.recorded` may change later, as in a room. */
 function recordings(
   say: (to: MemberId, message: RecordingMessage) => void = () => undefined,
-  charter = { recorded: true },
+  roomConfig = { recorded: true },
 ): Recordings {
-  return new Recordings({ clock }, { newest: { charter } } as unknown as CharterKeeper, say);
+  return new Recordings({ clock }, { newest: { roomConfig } } as unknown as RoomConfigStore, say);
 }
 
 /** The recordings of Ana, and those of Ben, who asks her. */
@@ -111,8 +111,8 @@ describe('the recordings of a replica', () => {
       },
       clear: () => undefined,
     };
-    const keeper = { newest: null } as CharterKeeper;
-    const alone = new Recordings({ clock: impatient }, keeper, () => undefined);
+    const configStore = { newest: null } as RoomConfigStore;
+    const alone = new Recordings({ clock: impatient }, configStore, () => undefined);
     expect(await alone.of(ben)).toEqual({ packed: new Uint8Array(), isWhole: false });
   });
 
@@ -129,15 +129,15 @@ describe('the recordings of a replica', () => {
   });
 
   test('are deleted when the facilitator switches off recording', async () => {
-    const charter = { recorded: true };
-    const kept = recordings(undefined, charter);
+    const roomConfig = { recorded: true };
+    const kept = recordings(undefined, roomConfig);
     kept.lives.begin(head(1));
     kept.lives.add(1, step(1));
-    charter.recorded = false;
+    roomConfig.recorded = false;
     expect(await kept.own()).toHaveLength(0);
     expect(kept.lives.add(1, step(2))).toBe(false);
     expect(kept.lives.begin(head(2))).toBe(false);
-    charter.recorded = true;
+    roomConfig.recorded = true;
     expect(kept.lives.begin(head(3))).toBe(true);
     expect(linesIn(await kept.own()).map(shown)).toEqual(['life 3']);
   });

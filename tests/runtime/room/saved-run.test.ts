@@ -5,7 +5,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { budgets } from '#runtime/budget/limits.ts';
 import { replay, type Replayed } from '#runtime/replay/replay.ts';
 import { replayWords } from '#runtime/replay/words.ts';
-import type { CharterKeeper } from '#runtime/room/charter/charter-keeper.ts';
+import type { RoomConfigStore } from '#runtime/room/config/config-store.ts';
 import { roomRows } from '#runtime/room/guard/table.ts';
 import { partBytesMax, recordedBytesMax } from '#runtime/room/recording/lives.ts';
 import { Recordings } from '#runtime/room/recording/recordings.ts';
@@ -163,7 +163,7 @@ test.each([
       const part = { first, total: recordedBytesMax, bytes: '00'.repeat(size) };
       void recordings.onMessage(to, { type: 'recording', ...part });
     });
-  const recordings = new Recordings({ clock }, { newest: null } as CharterKeeper, trickle);
+  const recordings = new Recordings({ clock }, { newest: null } as RoomConfigStore, trickle);
   const begun = clock.now();
   const { packed, isWhole } = await recordings.of(r(eve));
   expect(isWhole).toBe(false);

@@ -2,7 +2,7 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
-import type { CharterKeeper } from '#runtime/room/charter/charter-keeper.ts';
+import type { RoomConfigStore } from '#runtime/room/config/config-store.ts';
 import type { Genesis } from '#runtime/room/epoch/genesis.ts';
 import type { LifeLine } from '#runtime/room/recording/lines.ts';
 import { partBytesMax } from '#runtime/room/recording/lives.ts';
@@ -51,8 +51,8 @@ export class SavingRoom {
 
   save(options: Partial<SaveOptions> = {}) {
     const { genesis, ids, clock, isFacilitator } = this;
-    const keeper = { newest: { charter: { recorded: true } } } as CharterKeeper;
-    const recordings: Recordings = new Recordings({ clock }, keeper, (to, { first }) => {
+    const configStore = { newest: { roomConfig: { recorded: true } } } as RoomConfigStore;
+    const recordings: Recordings = new Recordings({ clock }, configStore, (to, { first }) => {
       void this.#answer(recordings, to, first);
     });
     recordings.lives.begin(this.head(0));

@@ -15,7 +15,7 @@ import { transcriptLines } from '#protocols/shared/kit/evidence/transcript.ts';
 import { hotStuff } from '#protocols/hotstuff/protocol.ts';
 import { putTogether } from '#runtime/host/crypto/aggregating.ts';
 import { BlsScheme, shareHolder } from '#runtime/host/crypto/bls.ts';
-import { charterProblem, signGenesis } from '#runtime/room/charter/charter.ts';
+import { roomConfigProblem, signGenesis } from '#runtime/room/config/room-config.ts';
 import {
   genesisSchema,
   genesisText,
@@ -88,7 +88,7 @@ async function problemsOf(genesis: Genesis): Promise<(string | null)[]> {
   const signed = await firstOrder(room, { genesis: founding }, at(signers, 0));
   const founder = founderOf(signed.order.delegation);
   return [
-    await charterProblem(signed, { platform: browserThread, code: room, founder }),
+    await roomConfigProblem(signed, { platform: browserThread, code: room, founder }),
     genesisProblem(await opening(genesis)),
   ];
 }

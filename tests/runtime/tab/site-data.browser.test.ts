@@ -1,10 +1,10 @@
 /** Notes in a browser with full storage: Chromium keeps 5 million characters per origin. */
 import { afterEach, expect, test } from 'vitest';
-import { browserNotes, tabNotes } from '#runtime/tab/storage/site-data.ts';
+import { browserStorage, tabStorage } from '#runtime/tab/storage/site-data.ts';
 
 const storages = {
-  browser: [browserNotes, localStorage],
-  tab: [tabNotes, sessionStorage],
+  browser: [browserStorage, localStorage],
+  tab: [tabStorage, sessionStorage],
 } as const;
 
 afterEach(() => {

@@ -3,8 +3,8 @@ import { banksUi } from '#features/banks/ui/activity.ts';
 import { printerUi } from '#features/printer/ui/activity.ts';
 import { lessonsActivity } from '#features/workshop/activity.ts';
 import type { Activity } from '#runtime/room/activity.ts';
-import type { Visit } from '#runtime/room/entry/room-entry.ts';
-import type { Orders } from '#ui/panels/facilitator/orders.ts';
+import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
+import type { FacilitatorActions } from '#ui/panels/facilitator/orders.ts';
 import { ActivityController, type ActivityUi } from '#ui/screens/room/activity.svelte.ts';
 
 const uis = {
@@ -28,7 +28,10 @@ export type ActivityControllers = {
   readonly [Name in keyof typeof uis]: ControllerOf<(typeof uis)[Name]>;
 } & { readonly all: readonly ActivityController[] };
 
-export function openControllers(visit: Visit, orders: Orders): ActivityControllers {
+export function openControllers(
+  visit: RoomHandle,
+  orders: FacilitatorActions,
+): ActivityControllers {
   // A controller gives its UI only that UI's own config and instance. The compiler cannot follow this through a list.
   const named = Object.entries(uis as unknown as Record<string, ActivityController['ui']>).map(
     ([name, ui]) => [name, new ActivityController(ui, visit, orders)] as const,

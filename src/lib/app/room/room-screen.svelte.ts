@@ -7,10 +7,10 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { ClientCommand } from '#runtime/controls/actions.ts';
 import type { LinkFault } from '#runtime/controls/link-fault.ts';
 import { replicaViewIn } from '#ui/panels/controls/buttons.ts';
-import type { Visit } from '#runtime/room/entry/room-entry.ts';
+import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
-import type { SessionNews } from '#runtime/room/session-events.ts';
+import type { SessionEvent } from '#runtime/room/session-events.ts';
 import { ownReplica } from '#runtime/room/witnesses.ts';
 import { RequestLines } from '#ui/cluster/model/story/asked.ts';
 import { botsOf } from '#ui/panels/bots/bots.ts';
@@ -25,7 +25,7 @@ import { facilitationOf } from '#ui/cluster/status/facilitation.ts';
 import { handOf } from '#ui/panels/controls/hand/hand.ts';
 import { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
 import { Measured } from '#ui/cluster/measure/measured.ts';
-import { type Orders, ordersOf } from '#ui/panels/facilitator/orders.ts';
+import { type FacilitatorActions, ordersOf } from '#ui/panels/facilitator/orders.ts';
 import { peopleOf } from '#ui/panels/people/people.ts';
 import type { Activity } from '#runtime/room/activity.ts';
 import type { ActivityController } from '#ui/screens/room/activity.svelte.ts';
@@ -81,10 +81,10 @@ export class RoomScreen {
   readonly lookBack: LookBack;
   readonly session: RoomSession;
   /** The facilitator's buttons. */
-  readonly orders: Orders;
+  readonly orders: FacilitatorActions;
   readonly lessons: RoomLessons;
   readonly activities: ActivityControllers;
-  readonly #visit: Visit;
+  readonly #visit: RoomHandle;
   readonly #inviteUrl: string;
   readonly #platform: MemberPlatform;
   readonly #book = new EventBook(
@@ -102,12 +102,12 @@ export class RoomScreen {
   #storage = '';
   readonly #redraw: Redraw;
 
-  constructor(visit: Visit, inviteUrl: string) {
+  constructor(visit: RoomHandle, inviteUrl: string) {
     this.#visit = visit;
     this.session = visit.session;
     this.#platform = visit.session.options.platform;
     this.#inviteUrl = inviteUrl;
-    this.isWallChosen = this.#platform.tabNotes.get(this.#wallNote) !== null;
+    this.isWallChosen = this.#platform.tabStorage.get(this.#wallNote) !== null;
     this.lookBack = new LookBack({
       run: () => this.shown(this.#history.run),
       tell: (order) => this.session.router.broadcast(order),
@@ -116,7 +116,7 @@ export class RoomScreen {
     const { moderation } = this.session;
     this.#filter = filterOf(moderation);
     this.#tagging = new Tagging(moderation);
-    moderation.writers.load(this.#platform.tabNotes, this.#writersNote);
+    moderation.writers.load(this.#platform.tabStorage, this.#writersNote);
     this.orders = ordersOf(visit, (problem) => this.setProblem(problem));
     this.#eventWriter = new EventWriter(
       this.#book,
@@ -124,7 +124,7 @@ export class RoomScreen {
       (id) => this.session.run?.witness(id) ?? ownReplica,
     );
     this.#stop.push(
-      this.session.listen((news) => this.#onSessionNews(this.#tagging.news(news, this.session))),
+      this.session.listen((news) => this.#onSessionEvent(this.#tagging.news(news, this.session))),
     );
     this.#stop.push(visit.door.onChange(() => this.#redraw.soon()));
     this.#stop.push(visit.hall.listen(({ type }) => type === 'changed' && this.#redraw.soon()));
@@ -175,8 +175,8 @@ export class RoomScreen {
 
   setWallChosen(isChosen: boolean): void {
     this.isWallChosen = isChosen;
-    if (isChosen) this.#platform.tabNotes.set(this.#wallNote, '');
-    else this.#platform.tabNotes.drop(this.#wallNote);
+    if (isChosen) this.#platform.tabStorage.set(this.#wallNote, '');
+    else this.#platform.tabStorage.drop(this.#wallNote);
   }
 
   setSignaling(signaling: SignalingView): void {
@@ -196,10 +196,15 @@ export class RoomScreen {
   }
 
   /** Checks whether one order explains what all clients saw. `local`: includes reads by `local`. */
-  inquire(local: boolean): void {
+  startLinearizabilityCheck(local: boolean): void {
     const told = () => this.#redraw.soon();
     const tagged = (verdict: HistoryVerdict) => this.#tagging.verdict(verdict, this.session.id);
-    void this.#measured.inquire(this.session.inquiry, { local, told, name: nameTag, tagged });
+    void this.#measured.startLinearizabilityCheck(this.session.linearizability, {
+      local,
+      told,
+      name: nameTag,
+      tagged,
+    });
   }
 
   #onSent(id: number | null, command: ClientCommand): void {
@@ -215,7 +220,7 @@ export class RoomScreen {
     this.#redraw.now();
   }
 
-  #onSessionNews(news: SessionNews): void {
+  #onSessionEvent(news: SessionEvent): void {
     switch (news.type) {
       case 'steps':
       case 'machine':
@@ -227,10 +232,10 @@ export class RoomScreen {
         this.#advance(now);
         break;
       }
-      case 'charter': {
+      case 'roomConfig': {
         const loss = this.#eventWriter.lostEpoch(news);
         if (loss !== '') this.#problem = loss;
-        this.#eventWriter.charter(news);
+        this.#eventWriter.roomConfig(news);
         break;
       }
       case 'epoch':
@@ -239,7 +244,7 @@ export class RoomScreen {
         this.#begin(news.run);
         this.#commands.forgetWaiting();
         this.session.moderation.writers.save(
-          this.#platform.tabNotes,
+          this.#platform.tabStorage,
           this.#writersNote,
           this.session.id,
         );
@@ -292,7 +297,7 @@ export class RoomScreen {
       asked,
     });
     this.#heard.fold.proposals.keepIn(
-      this.#platform.tabNotes,
+      this.#platform.tabStorage,
       `synod-proposals/${this.session.id}/${genesis.epoch}`,
     );
     this.#measured.begin(setting);
@@ -374,7 +379,7 @@ export class RoomScreen {
       members: lobbyMembersOf(session),
       people: peopleOf(session),
       counts: this.#measured.counts(folds, seats.length, now),
-      inquiry: this.#measured.inquiry,
+      linearizability: this.#measured.linearizability,
       forensics,
       files: session.files.state,
       vitals: vitalsOf(session, folds, this.#storage),

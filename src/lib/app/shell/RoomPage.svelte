@@ -125,7 +125,7 @@
     ...move,
     perform: (action) => screen.session.controls.perform(action),
     stepByHand: (step) => stepByHand(screen.session, step),
-    inquire: (local) => screen.inquire(local),
+    startLinearizabilityCheck: (local) => screen.startLinearizabilityCheck(local),
     saveTranscript: () => void saveTranscript(screen.session),
     findStep: recordedSteps(screen.session),
     saveRun: (options) => saveRun(screen.session, options),

@@ -3,7 +3,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { parseCode, type SignalingError } from '#signaling/rules/messages.ts';
 import { keepVersion, peersOf } from '#runtime/room/entry/room-record.ts';
 import type { EntryEvent } from '#runtime/room/entry/hall-entry.ts';
-import type { Visit } from '#runtime/room/entry/room-entry.ts';
+import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import type { PeerPlace } from '#runtime/room/entry/rendezvous.ts';
 import type { Invitation } from '#runtime/room/invitations.ts';
 import {
@@ -19,7 +19,7 @@ import {
 import { nextDeviceName } from '#runtime/room/moderation/second-device.ts';
 import { askHolder, onAskedFor } from '#runtime/room/seats/handover.ts';
 import type { SignalingState } from '#runtime/room/entry/signaling-client.ts';
-import { Stay } from '#runtime/room/entry/stay.ts';
+import { RoomConnection } from '#runtime/room/entry/room-connection.ts';
 import type { TabState } from '#runtime/tab/lifecycle.ts';
 import { skipOfflineCopy } from '#runtime/version/offline-copy.ts';
 import { dropSeatOfTab, seatOfTab, setSeatOfTab } from '#runtime/tab/storage/seat-index.ts';
@@ -48,7 +48,7 @@ import { TabLife } from './tab-life.svelte.ts';
 import { TabScreens } from './tab-screens.svelte.ts';
 import { signalingView, waitingNumber } from '#ui/cluster/status/signaling.ts';
 import type { SeatOfferView } from '#ui/base/kit/words/notices.ts';
-import type { Farewell } from '#runtime/mesh/farewells.ts';
+import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
 import type { MemberPlatform, PagePlatform } from '#runtime/platform/platform.ts';
 import type { Standing } from '#ui/base/upgrade/words.ts';
 import { SerialQueue } from '#runtime/tab/serial.ts';
@@ -83,11 +83,11 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
   readonly #moves = new SerialQueue();
   /** Calls of {@link goHome} that wait for their turn. The address has left the room already. */
   #waysHome = 0;
-  #session: Stay<HallView> | null = null;
+  #session: RoomConnection<HallView> | null = null;
   #seat: Seat | null = null;
   /** The seat of the tab that this one was duplicated from. */
   #copied: MemberId | null = null;
-  #visit: Visit | null = null;
+  #visit: RoomHandle | null = null;
   #former: FormerRoom | null = null;
   /** The last link that this tab followed. It still counts after the page has asked for a name. */
   #link: RoomLink | null = null;
@@ -290,7 +290,7 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
   }
 
   /** Runs `move`, unless an earlier press has led out of the room that this tab is in now. */
-  #moveFromRoom(move: (visit: Visit) => Promise<void>): Promise<void> {
+  #moveFromRoom(move: (visit: RoomHandle) => Promise<void>): Promise<void> {
     const visit = this.#visit;
     return this.#moves.run(async () => {
       if (visit && visit === this.#visit) await move(visit);
@@ -324,7 +324,7 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
     const outcome = await seatFitting(this.platform, this.#link, found);
     if (!outcome.ok) return this.#trouble(...(await troubleOfSeat(this.platform, outcome)));
     this.#seat = outcome.seat;
-    if (how !== 'to watch') setLastName(this.platform.browserNotes, outcome.seat.name);
+    if (how !== 'to watch') setLastName(this.platform.browserStorage, outcome.seat.name);
     outcome.seat.onGone(() => void this.#enterAgain());
     this.#stopListening = onAskedFor(this.platform, outcome.seat.id, (request) => {
       if (request === 'twin') return this.screen?.session.forensics.beTwins();
@@ -360,7 +360,7 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
       if (!code && session === this.#session) this.#trouble('problem', notLoaded);
       return code;
     };
-    const session: Stay<HallView> = new Stay(
+    const session: RoomConnection<HallView> = new RoomConnection(
       { ...options, draft, expectsHall, loadMembers },
       (news) => {
         if (session === this.#session) this.#onEntryNews(news);
@@ -452,10 +452,10 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
     this.onStanding({ isFacilitator, isKeptOut, isUpgraded: this.#isUpgraded });
   }
 
-  #show(visit: Visit): void {
+  #show(visit: RoomHandle): void {
     const code = this.memberCode;
     if (!code) return;
-    const open = (one: Visit): RoomScreen =>
+    const open = (one: RoomHandle): RoomScreen =>
       new code.RoomScreen(one, inviteUrl(this.platform, linkTo(one), this.rendezvous.place));
     this.#visit = visit;
     this.screens.hold([visit], open);
@@ -469,7 +469,7 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
       .then((isKept) => this.screens.setStorage(isKept ? 'persisted' : 'best effort'));
   }
 
-  #leave(reason: Farewell): void {
+  #leave(reason: CloseReason): void {
     this.#stopListening();
     this.screens.close();
     if (this.place.at === 'hall') this.place = { at: 'entering' };

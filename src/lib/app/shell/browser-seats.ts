@@ -41,7 +41,7 @@ export async function seatToWatch(platform: PagePlatform, code: string): Promise
   if (earlier) return openSeat(platform, earlier.id);
   return createSeat(platform, {
     room: code,
-    name: screenName(platform, lastName(platform.browserNotes)),
+    name: screenName(platform, lastName(platform.browserStorage)),
     role: 'member',
   });
 }

@@ -1,6 +1,6 @@
 /** The places of a tab: outside any room (`home`), in a room, or a page about a problem. */
 import type { SignalingError } from '#signaling/rules/messages.ts';
-import type { HallVisit } from '#runtime/room/entry/hall-entry.ts';
+import type { HallHandle } from '#runtime/room/entry/hall-entry.ts';
 import type { SeatOutcome } from '#runtime/room/seats/seats.ts';
 import { refusesDisk } from '#runtime/tab/storage/disk-trial.ts';
 import { siteVersion } from '#runtime/version/version.ts';
@@ -17,7 +17,7 @@ export type TabPlace =
   | { readonly at: 'name'; readonly code: string }
   | { readonly at: 'entering' }
   | { readonly at: 'room'; readonly code: string }
-  | { readonly at: 'hall'; readonly visit: HallVisit<HallView> }
+  | { readonly at: 'hall'; readonly visit: HallHandle<HallView> }
   /** Between the hall and the members of a room. */
   | { readonly at: 'moving'; readonly to: 'hall' | 'members' }
   | { readonly at: 'trouble'; readonly trouble: PageProblem; readonly detail: string };

@@ -1,5 +1,5 @@
 /** Decides which screen a tab shows. Components only draw the result, and simulated rooms read it. */
-import type { HallVisit } from '#runtime/room/entry/hall-entry.ts';
+import type { HallHandle } from '#runtime/room/entry/hall-entry.ts';
 import type { HallView } from '#features/workshop/lessons/public-view.ts';
 import type { TabPlace } from './place.ts';
 
@@ -88,7 +88,7 @@ export type SlideScreen = Extract<MemberScreen, { readonly type: 'slide' }>;
 export type TabScreen =
   /** The tab is in no room. Its route draws the place: a form, a wait or a problem. */
   | { readonly type: 'outside' }
-  | { readonly type: 'hall'; readonly visit: HallVisit<HallView>; readonly isWall: boolean }
+  | { readonly type: 'hall'; readonly visit: HallHandle<HallView>; readonly isWall: boolean }
   | { readonly type: 'moving'; readonly to: 'hall' | 'members' }
   /** A member whose first view is not there yet. */
   | { readonly type: 'loading' }

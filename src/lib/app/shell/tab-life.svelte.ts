@@ -1,5 +1,5 @@
 /** Carries out the orders of the tab's lifecycle (tab/lifecycle.ts), and keeps the screen on. */
-import type { Stay } from '#runtime/room/entry/stay.ts';
+import type { RoomConnection } from '#runtime/room/entry/room-connection.ts';
 import { stepTab, type TabEvent, type TabOrder, type TabState } from '#runtime/tab/lifecycle.ts';
 import { ScreenHold } from '#runtime/tab/screen-hold.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
@@ -8,7 +8,7 @@ const saidRecord = 'synod-screen-note';
 
 export interface LivingTab {
   /** `null` outside a room. */
-  session(): Stay['side'];
+  session(): RoomConnection['side'];
   enterAgain(): void;
 }
 
@@ -28,7 +28,7 @@ export class TabLife {
     };
     this.#living = living;
     this.#screen = new ScreenHold(() => {
-      this.askForScreen = platform.browserNotes.get(saidRecord) === null;
+      this.askForScreen = platform.browserStorage.get(saidRecord) === null;
     });
     platform.onTabEvent((event) => this.#onEvent(event));
   }
@@ -47,7 +47,7 @@ export class TabLife {
   }
 
   screenNoteRead(): void {
-    this.#platform.browserNotes.set(saidRecord, 'read');
+    this.#platform.browserStorage.set(saidRecord, 'read');
     this.askForScreen = false;
   }
 

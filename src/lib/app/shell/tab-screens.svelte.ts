@@ -1,5 +1,5 @@
 /** The screens of all members in this tab: its owner and its bots. */
-import type { Visit } from '#runtime/room/entry/room-entry.ts';
+import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import type { RoomScreen } from '#app/room/room-screen.svelte.ts';
 import type { SignalingView } from '#ui/cluster/status/signaling.ts';
 import type { TabPlace } from './place.ts';
@@ -31,7 +31,7 @@ export class TabScreens {
   }
 
   /** Makes the screens match `visits`. Existing screens stay, and so does the choice of the visible one. */
-  hold(visits: readonly Visit[], open: (visit: Visit) => RoomScreen): void {
+  hold(visits: readonly RoomHandle[], open: (visit: RoomHandle) => RoomScreen): void {
     const before = this.all;
     const shown = this.shown?.session;
     this.all = visits.map((visit) => {

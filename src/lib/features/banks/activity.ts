@@ -1,4 +1,4 @@
-/** The part of two banks in the big room's charter, and their messages. ui/activity.ts has their screens. */
+/** The part of two banks in the big room's config, and their messages. ui/activity.ts has their screens. */
 import type { Activity } from '#runtime/room/activity.ts';
 import {
   bankingMessages,

@@ -10,12 +10,12 @@ import { Hub, type HubDisk } from './device/hub.ts';
 import { type BankingMessage, type BanksOrder, type Board } from './device/messages.ts';
 import { Phone, type PhoneDevice } from './device/phone.ts';
 import type { TimerHandle } from '#runtime/tab/clock.ts';
-import type { Visit } from '#runtime/room/entry/room-entry.ts';
+import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import { runProgram } from '#runtime/room/programs.ts';
 import type { ActivityChannel } from '#runtime/room/router.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
-import type { SessionNews } from '#runtime/room/session-events.ts';
-import type { Notes } from '#runtime/platform/platform.ts';
+import type { SessionEvent } from '#runtime/room/session-events.ts';
+import type { KeyValueStorage } from '#runtime/platform/platform.ts';
 
 const noteSchema = v.pipe(
   v.string(),
@@ -27,15 +27,16 @@ const noteSchema = v.pipe(
   }),
 );
 
-function diskOf(tabNotes: Notes, { tab, startedAt }: BanksOrder): HubDisk {
+function diskOf(tabStorage: KeyValueStorage, { tab, startedAt }: BanksOrder): HubDisk {
   const key = `synod-banks/${tab}`;
   return {
     kept(ledger) {
-      const note = v.safeParse(noteSchema, tabNotes.get(key));
+      const note = v.safeParse(noteSchema, tabStorage.get(key));
       if (!note.success || note.output.startedAt !== startedAt) return [];
       return note.output.ledger === ledger ? note.output.epochs : [];
     },
-    keep: (ledger, epochs) => void tabNotes.set(key, JSON.stringify({ startedAt, ledger, epochs })),
+    keep: (ledger, epochs) =>
+      void tabStorage.set(key, JSON.stringify({ startedAt, ledger, epochs })),
   };
 }
 
@@ -59,7 +60,7 @@ export class RoomBanking {
   #leader: MemberId | null = null;
 
   /** @param changed called a few times a second */
-  constructor({ session, home, group }: Visit, order: BanksOrder, changed: () => void) {
+  constructor({ session, home, group }: RoomHandle, order: BanksOrder, changed: () => void) {
     this.#session = session;
     this.#home = home?.session ?? session;
     this.#channel = this.#home.router.channel(banksActivity);
@@ -110,7 +111,7 @@ export class RoomBanking {
     this.#heardAt = this.#session.options.clock.now();
   }
 
-  #watchLeader(news: SessionNews): void {
+  #watchLeader(news: SessionEvent): void {
     const { id, run } = this.#session;
     if (news.type === 'steps' && (news.from === id || !run?.seated)) {
       this.#leader = news.batch.summary.leader as MemberId | null;
@@ -145,9 +146,9 @@ export class RoomBanking {
       {
         ...this.#device(),
         now: () => options.clock.now() + differenceMs,
-        disk: diskOf(options.platform.tabNotes, this.#order),
+        disk: diskOf(options.platform.tabStorage, this.#order),
         say: (account, message) => this.#channel.send(people[account] as MemberId, message),
-        tellAll: (message) => {
+        broadcast: (message) => {
           this.#channel.broadcast(message);
           this.#onMessage(id, message);
         },

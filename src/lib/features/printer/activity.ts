@@ -1,4 +1,4 @@
-/** The printer's part of the charter, and its messages. ui/activity.ts has its screens. */
+/** The printer's part of the room config, and its messages. ui/activity.ts has its screens. */
 import type { Activity } from '#runtime/room/activity.ts';
 import {
   printerOrderSchema,

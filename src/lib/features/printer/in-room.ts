@@ -17,7 +17,7 @@ import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
 import { continues } from '#runtime/room/epoch/genesis.ts';
 import { runProgram } from '#runtime/room/programs.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
-import type { SessionNews } from '#runtime/room/session-events.ts';
+import type { SessionEvent } from '#runtime/room/session-events.ts';
 
 /** In ms: the board goes out this often if the paper has not changed, and without it the printer counts as gone. */
 const boardMs = 1_000;
@@ -37,7 +37,7 @@ interface Parts {
   run: EpochRun;
 }
 
-/** It follows one order of the charter, and the switches of later orders with the same `id` and `tab`. */
+/** It follows one order of the room config, and the switches of later orders with the same `id` and `tab`. */
 export class RoomPrinting {
   /** The printer's newest; `null` before the first. */
   board: PrinterBoard | null = null;
@@ -89,7 +89,7 @@ export class RoomPrinting {
     this.#parts = null;
   }
 
-  #onNews(news: SessionNews): void {
+  #onNews(news: SessionEvent): void {
     if (news.type === 'epoch') this.#enter(news.run);
     if (news.type === 'watched') {
       this.#parts?.desk.onWatch(news);
@@ -181,22 +181,22 @@ export class RoomPrinting {
       random: session.options.platform.random,
       epoch: () => session.run?.genesis.epoch ?? 0,
       seats: () => session.run?.membership.voters ?? [],
-      switches: () => configOf(session.charter, printerActivity) ?? this.#order,
+      switches: () => configOf(session.roomConfig, printerActivity) ?? this.#order,
       run: (program, output) => runProgram(session, program, { output }),
     };
   }
 
   #disk(): OfficeDisk {
     const { id } = this.#order;
-    const { tabNotes } = this.#session.options.platform;
+    const { tabStorage } = this.#session.options.platform;
     const key = `synod-printer/${this.#session.id}`;
-    const note = v.safeParse(noteSchema, tabNotes.get(key));
+    const note = v.safeParse(noteSchema, tabStorage.get(key));
     return {
       kept: note.success && note.output.id === id ? note.output.memory : null,
       keep(memory) {
         // An older state must not outlive a newer one that the browser has refused.
-        tabNotes.drop(key);
-        tabNotes.set(key, JSON.stringify({ id, memory }));
+        tabStorage.drop(key);
+        tabStorage.set(key, JSON.stringify({ id, memory }));
       },
     };
   }

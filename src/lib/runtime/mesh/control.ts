@@ -1,5 +1,5 @@
 /** The small control frames of a link: ping, pong, bye. */
-import { type Farewell, farewells } from './farewells.ts';
+import { type CloseReason, farewells } from './close-reasons.ts';
 import { frameType, type Bytes } from './framing.ts';
 
 const beatBytes = 5;
@@ -18,11 +18,11 @@ export function beatId(frame: Uint8Array): number | null {
   return new DataView(frame.buffer, frame.byteOffset).getUint32(1, true);
 }
 
-export function bye(reason: Farewell): Bytes {
+export function bye(reason: CloseReason): Bytes {
   return Uint8Array.of(frameType.bye, farewells.indexOf(reason));
 }
 
 /** `null` when malformed. */
-export function byeReason(frame: Uint8Array): Farewell | null {
+export function byeReason(frame: Uint8Array): CloseReason | null {
   return frame.byteLength === 2 ? (farewells[frame[1] ?? -1] ?? null) : null;
 }

@@ -17,7 +17,7 @@ import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
 import { DelayedSections } from './flights.ts';
 import { meshLimits } from './limits.ts';
 import type { LinkStatus, MeshTransport, Section, SectionKind, SendOutcome } from './transport.ts';
-import type { Farewell } from './farewells.ts';
+import type { CloseReason } from './close-reasons.ts';
 
 /** Number of sections that each fault has hit since the page was loaded. */
 export interface FaultCounters {
@@ -154,7 +154,7 @@ export class FaultyMesh implements MeshTransport {
     this.inner.onLink(changed);
   }
 
-  leave(reason: Farewell): void {
+  leave(reason: CloseReason): void {
     for (const link of this.#links.values()) this.#dropInFlight(link);
     this.inner.leave(reason);
   }

@@ -19,7 +19,7 @@ import {
 import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
 import type { Channel } from './channel.ts';
 import { bye, byeReason } from './control.ts';
-import type { Farewell } from './farewells.ts';
+import type { CloseReason } from './close-reasons.ts';
 import { frameType } from './framing.ts';
 import { meshLimits } from './limits.ts';
 
@@ -104,7 +104,7 @@ export class Handshake {
     }
   }
 
-  #onBye(reason: Farewell | null): void {
+  #onBye(reason: CloseReason | null): void {
     this.channel.close();
     this.#end({
       type: 'refused',
@@ -160,7 +160,7 @@ export class Handshake {
     this.#end({ type: 'proved', member: { id, publicKey, incarnation } });
   }
 
-  #refuse(why: Farewell, retry: 'later' | 'never' = 'later'): void {
+  #refuse(why: CloseReason, retry: 'later' | 'never' = 'later'): void {
     if (this.#ended) return;
     this.channel.send(bye(why));
     this.channel.close();

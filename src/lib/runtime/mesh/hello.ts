@@ -13,7 +13,7 @@ import { isAcceptableKey, memberIdOf } from '#protocols/shared/contract/keys.ts'
 import { concatBytes, randomBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import type { Farewell } from './farewells.ts';
+import type { CloseReason } from './close-reasons.ts';
 import { frameType, type Bytes } from './framing.ts';
 import { meshLimits } from './limits.ts';
 
@@ -41,7 +41,7 @@ export interface MeshMember {
 }
 
 /** `true`, or why this member is refused. */
-export type Admits = (member: MeshMember) => true | Farewell;
+export type Admits = (member: MeshMember) => true | CloseReason;
 
 export interface Hello extends MeshMember {
   readonly nonce: Uint8Array;

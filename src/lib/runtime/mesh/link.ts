@@ -18,7 +18,7 @@ import { laneOf, lanes, LinkOutbox, type Lane } from './outbox.ts';
 import { Pulse } from './pulse.ts';
 import { RoundTrip } from './round-trip.ts';
 import type { LinkMeter, Section, SendOutcome } from './transport.ts';
-import type { Farewell } from './farewells.ts';
+import type { CloseReason } from './close-reasons.ts';
 
 export interface LinkEvents {
   /** The sections share memory with the frame they came in. */
@@ -215,7 +215,7 @@ export class Link {
   }
 
   /** Tells the other side why, and closes; no event follows. */
-  leave(reason: Farewell): void {
+  leave(reason: CloseReason): void {
     if (this.#state === 'ended') return;
     this.#close();
     this.channel.send(bye(reason));

@@ -13,7 +13,7 @@ import { meshLimits } from './limits.ts';
 import { unmetered } from './link.ts';
 import { Peer, type PeerContext } from './peer.ts';
 import type { LinkStatus, MeshTransport, LinkMeter, Section, SendOutcome } from './transport.ts';
-import type { Farewell } from './farewells.ts';
+import type { CloseReason } from './close-reasons.ts';
 
 export interface MeshOptions {
   readonly source: ChannelSource;
@@ -77,7 +77,7 @@ export class Mesh implements MeshTransport {
   }
 
   /** Closes the link to `peer` with a reason. It is dialled again only when announced again. */
-  drop(peer: MemberId, reason: Farewell): void {
+  drop(peer: MemberId, reason: CloseReason): void {
     this.#peers.get(peer)?.leave(reason);
   }
 
@@ -111,7 +111,7 @@ export class Mesh implements MeshTransport {
     this.#watchers.push(changed);
   }
 
-  leave(reason: Farewell): void {
+  leave(reason: CloseReason): void {
     if (this.#left) return;
     this.#left = true;
     for (const peer of this.#peers.values()) peer.leave(reason);

@@ -18,7 +18,7 @@ import type {
   Section,
   SendOutcome,
 } from './transport.ts';
-import type { Farewell } from './farewells.ts';
+import type { CloseReason } from './close-reasons.ts';
 
 export interface PeerContext {
   readonly source: ChannelSource;
@@ -152,7 +152,7 @@ export class Peer {
   }
 
   /** Says bye. The peer is not dialled until it is announced again. */
-  leave(reason: Farewell): void {
+  leave(reason: CloseReason): void {
     this.#present = false;
     this.#cancelRedial();
     this.#handshake?.abandon();
@@ -191,7 +191,7 @@ export class Peer {
     return this.#present && this.#failures === 0 && !this.#dials() ? 'connecting' : 'down';
   }
 
-  #admits(member: MeshMember): true | Farewell {
+  #admits(member: MeshMember): true | CloseReason {
     if (member.incarnation < this.#incarnation) return 'a newer page of this member is linked';
     return this.context.handshake.admits(member);
   }

@@ -132,7 +132,7 @@ export class TabLines {
     const from = bytesToHex(section.subarray(idBytes, headerBytes)) as MemberId;
     if (section.byteLength < headerBytes) return;
     const bytes = section.subarray(headerBytes);
-    // A tab may speak only for its own members. The first frame of a new one may come before the charter that names it.
+    // A tab may speak only for its own members. The first frame of a new one may come before the room config that names it.
     const isOfLine = this.#options.tabOf(from) === line;
     const extension = isOfLine ? this.#extensions.get(to) : undefined;
     if (bytes.byteLength === 0) extension?.undelivered(from);

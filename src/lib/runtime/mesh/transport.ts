@@ -3,7 +3,7 @@
  * implementation to what is written here.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { Farewell } from './farewells.ts';
+import type { CloseReason } from './close-reasons.ts';
 
 /**
  * What a section is for decides who receives it, what may go before it and which faults may hit it.
@@ -111,5 +111,5 @@ export interface MeshTransport {
   onSections(receive: (from: MemberId, sections: readonly Section[]) => void): void;
   onLink(changed: (status: LinkStatus) => void): void;
   /** Says `bye` with `reason` to every peer, so that they know within milliseconds, and closes. */
-  leave(reason: Farewell): void;
+  leave(reason: CloseReason): void;
 }

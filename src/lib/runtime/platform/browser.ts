@@ -1,6 +1,6 @@
 /** The platform of a browser's page. */
 import type { TabEvent } from '#runtime/tab/lifecycle.ts';
-import { browserNotes, openChannel, tabNotes } from '#runtime/tab/storage/site-data.ts';
+import { browserStorage, openChannel, tabStorage } from '#runtime/tab/storage/site-data.ts';
 import { browserThread } from './browser-thread.ts';
 import type { PagePlatform, Socket, SocketEvents } from './platform.ts';
 
@@ -16,8 +16,8 @@ const optional = (): OptionalParts => navigator;
 
 export const browserPage: PagePlatform = {
   ...browserThread,
-  browserNotes,
-  tabNotes,
+  browserStorage,
+  tabStorage,
   locks: () => optional().locks ?? null,
   openChannel,
   openSocket,

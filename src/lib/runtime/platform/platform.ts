@@ -29,7 +29,7 @@ export interface Platform {
 }
 
 /** Small texts by key. A note that the browser refuses lasts as long as the page. */
-export interface Notes {
+export interface KeyValueStorage {
   get(key: string): string | null;
   /** Returns whether the browser has taken it. */
   set(key: string, value: string): boolean;
@@ -57,9 +57,9 @@ export interface SocketEvents {
 /** What a page has besides. It is enough for a guest in the hall. */
 export interface PagePlatform extends Platform {
   /** Shared by all tabs of this browser. */
-  readonly browserNotes: Notes;
+  readonly browserStorage: KeyValueStorage;
   /** They survive a reload, and a duplicated tab starts with a copy. */
-  readonly tabNotes: Notes;
+  readonly tabStorage: KeyValueStorage;
   /** Web Locks; `null` without a secure context. */
   locks(): Locks | null;
   /** A channel between this browser's tabs; `null` if the browser refuses it. */

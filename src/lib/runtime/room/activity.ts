@@ -1,7 +1,7 @@
 /**
  * An activity is something that people do in a room, on top of its cluster. This is its data half: its part of the
- * charter, and its messages. The app gives each session the list of activities, so the runtime knows none by name. A
- * charter or a message of an activity that is not on the list is refused as malformed.
+ * room config, and its messages. The app gives each session the list of activities, so the runtime knows none by name. A
+ * room config or a message of an activity that is not on the list is refused as malformed.
  *
  * The other half has the screens: ui/screens/room/activity.svelte.ts.
  */
@@ -32,14 +32,14 @@ export type ActivityMessage<Rows extends readonly MessageRow[]> = Frozen<
 >;
 
 export interface Activity<Config = unknown, M extends Message = Message> {
-  /** Its key in the charter's `activities`. */
+  /** Its key in the room config's `activities`. */
   readonly name: string;
   /**
-   * - `room`: it runs in the room whose charter has it.
-   * - `groups`: it runs in all groups of a split room. The big room's charter has it, and it ends with that split.
+   * - `room`: it runs in the room whose room config has it.
+   * - `groups`: it runs in all groups of a split room. The big room's config has it, and it ends with that split.
    */
   readonly scope: 'room' | 'groups';
-  /** Its part of the charter while it runs. Absent if it has only messages. */
+  /** Its part of the room config while it runs. Absent if it has only messages. */
   readonly config?: v.GenericSchema<unknown, Config & Json>;
   readonly messages: readonly MessageRow<M>[];
 }
@@ -63,13 +63,13 @@ export function activityConfigsSchemaOf(
   return v.strictObject(Object.fromEntries(entries)) as v.GenericSchema<unknown, ActivityConfigs>;
 }
 
-/** The config of `activity`; `null` if it does not run, and before the first charter. */
+/** The config of `activity`; `null` if it does not run, and before the first room config. */
 export function configOf<Config>(
-  charter: { readonly activities: ActivityConfigs } | null,
+  roomConfig: { readonly activities: ActivityConfigs } | null,
   { name }: Activity<Config>,
 ): Config | null {
-  // The charter has passed the schema of this activity.
-  return (charter?.activities[name] as Config | undefined) ?? null;
+  // The room config has passed the schema of this activity.
+  return (roomConfig?.activities[name] as Config | undefined) ?? null;
 }
 
 /** `configs` with another config of `activity`; `null` removes it. */

@@ -15,14 +15,14 @@ import { faultAfter, type LinkFault } from '#runtime/controls/link-fault.ts';
 import type { RoomSession } from './session.ts';
 import { integerSchema } from '#protocols/shared/contract/client.ts';
 
-export type ControlsNews =
+export type ControlsEvent =
   /** The client has sent a command. Its answer will have this `id`; `null`: there is no epoch, and nothing was sent. */
   | { readonly type: 'sent'; readonly id: number | null; readonly command: ClientCommand }
   /** `fault` is as the person asked for it. A partition may still cut the link. */
   | { readonly type: 'linkSet'; readonly fault: LinkFault };
 
 interface TabControlsOptions {
-  readonly tell: (news: ControlsNews) => void;
+  readonly tell: (news: ControlsEvent) => void;
   /** Tells the other members the settings of this replica. */
   readonly declare: () => void;
 }
@@ -41,7 +41,7 @@ export class TabControls implements ReplicaControls {
   /** The key of the note that keeps {@link device} through a reload. */
   readonly #deviceNote: string;
   #device: DeviceSettings;
-  /** The count of *Heal all* that this tab has obeyed last; `null` before its first charter. */
+  /** The count of *Heal all* that this tab has obeyed last; `null` before its first room config. */
   #heals: number | null;
   #isDeclarationDue = false;
 
@@ -51,7 +51,7 @@ export class TabControls implements ReplicaControls {
     this.#deviceNote = `synod-device/${session.options.code}/${session.id}`;
     const kept = v.safeParse(
       deviceNoteSchema,
-      session.options.platform.tabNotes.get(this.#deviceNote),
+      session.options.platform.tabStorage.get(this.#deviceNote),
     );
     this.#device = kept.success ? kept.output.device : soundDevice;
     this.#heals = kept.success ? kept.output.heals : null;
@@ -100,7 +100,7 @@ export class TabControls implements ReplicaControls {
     }
   }
 
-  /** Follows the charter's count of *Heal all*, also for one that came while this tab was away. */
+  /** Follows the room config's count of *Heal all*, also for one that came while this tab was away. */
   followHeals(heals: number): void {
     const isMissed = this.#heals !== null && this.#heals !== heals;
     this.#heals = heals;
@@ -114,7 +114,7 @@ export class TabControls implements ReplicaControls {
 
   /** A written lie starts after its trial, not at the press. The facilitator may have forbidden lies meanwhile. */
   #allowedOf(behaviours: readonly Behaviour[]): readonly Behaviour[] {
-    return behaviours.filter(({ what }) => what !== ownLieId || this.#session.charter?.lies);
+    return behaviours.filter(({ what }) => what !== ownLieId || this.#session.roomConfig?.lies);
   }
 
   /** The other faults of the links stay. */
@@ -138,9 +138,9 @@ export class TabControls implements ReplicaControls {
 
   #setDevice(device: DeviceSettings): void {
     this.#device = device;
-    const { tabNotes } = this.#session.options.platform;
-    if (device === soundDevice) tabNotes.drop(this.#deviceNote);
-    else tabNotes.set(this.#deviceNote, JSON.stringify({ device, heals: this.#heals }));
+    const { tabStorage } = this.#session.options.platform;
+    if (device === soundDevice) tabStorage.drop(this.#deviceNote);
+    else tabStorage.set(this.#deviceNote, JSON.stringify({ device, heals: this.#heals }));
     this.#session.run?.setDevice(device);
     this.#options.declare();
   }

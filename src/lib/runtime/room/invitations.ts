@@ -8,7 +8,7 @@ import * as v from 'valibot';
 import { replicaIdSchema } from '#protocols/shared/contract/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { codeSchema, signalingLimits } from '#signaling/rules/messages.ts';
-import type { Attendance } from './charter/attendance.ts';
+import type { Attendance } from './config/attendance.ts';
 
 /** A screen shows the earliest ones, so that a guest with many keys can neither fill it nor move a button. */
 export const invitationsShownMax = 3;

@@ -9,12 +9,12 @@ import type { Clock } from '#runtime/tab/clock.ts';
 import { mutedWords } from './guard/budgets.ts';
 import { RoomSession } from './session.ts';
 import type { SessionOptions } from './session-options.ts';
-import type { Farewell } from '#runtime/mesh/farewells.ts';
+import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
 
 /** A link that the door forbids stays for this long, in ms, so that the order itself can pass over it first. */
 export const lastWordMs = 1_000;
 
-const refusals: Readonly<Record<Exclude<Admission, 'admitted'>, Farewell>> = {
+const refusals: Readonly<Record<Exclude<Admission, 'admitted'>, CloseReason>> = {
   removed: 'a facilitator removed this member',
   locked: 'the room is locked',
   waiting: 'no facilitator has approved this member yet',
@@ -24,7 +24,7 @@ export interface MemberOptions extends Omit<SessionOptions, 'mesh' | 'keyOf' | '
   readonly source: ChannelSource;
   /** Clock for timeouts of others. */
   readonly patience: Clock;
-  /** Whether `member` runs in this tab. A new bot needs its first link before a charter names it. */
+  /** Whether `member` runs in this tab. A new bot needs its first link before a room config names it. */
   readonly isInTab?: (member: MemberId) => boolean;
   /** Decides about members that the door lets in; admits all if absent. */
   readonly admits?: Admits;
@@ -42,7 +42,7 @@ export function openMember(given: MemberOptions): Member {
   const { source, isInTab, admits, mayDial, patience, ...options } = given;
   const { seat, code, clock } = options;
   const { crypto, random } = options.platform;
-  const refusal = (id: MemberId): Farewell | null =>
+  const refusal = (id: MemberId): CloseReason | null =>
     isInTab?.(id) ? null : refusalOf(session, id);
   const mesh: Mesh = new Mesh({
     source,
@@ -50,7 +50,7 @@ export function openMember(given: MemberOptions): Member {
     signer: seat.signer,
     verify: crypto.verify,
     incarnation: seat.pageIncarnation,
-    admits: (member): true | Farewell => {
+    admits: (member): true | CloseReason => {
       if (session.guard.budgets.isMuted(member.id)) return mutedWords;
       return refusal(member.id) ?? admits?.(member) ?? true;
     },
@@ -86,17 +86,17 @@ export function openMember(given: MemberOptions): Member {
     if (state === 'up') dropLater(peer);
   });
   session.listen((news) => {
-    if (news.type !== 'charter') return;
+    if (news.type !== 'roomConfig') return;
     for (const { peer, state } of mesh.links()) if (state !== 'down') dropLater(peer);
   });
   return { mesh, session };
 }
 
 /** Why the door keeps `member` out, in words; `null` if it lets it in. A bot enters with the person of its tab. */
-function refusalOf(session: RoomSession, member: MemberId): Farewell | null {
-  const { order, charter } = session;
+function refusalOf(session: RoomSession, member: MemberId): CloseReason | null {
+  const { order, roomConfig } = session;
   const own = admissionOf(order, member);
-  const tab = charter?.bots.find(({ id }) => id === member)?.tab;
+  const tab = roomConfig?.bots.find(({ id }) => id === member)?.tab;
   const admission = own === 'removed' || !tab ? own : admissionOf(order, tab);
   if (admission !== 'admitted') return refusals[admission];
   return session.isInHall(member) ? 'it went to the hall' : null;

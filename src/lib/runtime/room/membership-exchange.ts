@@ -11,7 +11,7 @@ import { protocolNamed } from '#protocols/registry.ts';
 import { clusterSchema } from '#runtime/host/wire.ts';
 import type { EpochSetting } from '#runtime/tab/worker-messages.ts';
 import { compareLogs, keyOf, placedSchema, type Membership, type Placed } from './membership.ts';
-import type { Notes } from '#runtime/platform/platform.ts';
+import type { KeyValueStorage } from '#runtime/platform/platform.ts';
 
 /** The configuration that the sender's tab believes. Facilitators and present or former seats send it. */
 export const seatsSchema = v.strictObject({
@@ -28,10 +28,10 @@ const claimsMax = 256;
 
 export interface MembershipExchangeOptions {
   /** They keep the seats through a reload. */
-  readonly notes: Notes;
+  readonly notes: KeyValueStorage;
   readonly self: MemberId;
   readonly isFacilitator: (member: MemberId) => boolean;
-  readonly tellAll: (claim: SeatsClaim) => void;
+  readonly broadcast: (claim: SeatsClaim) => void;
   /** The seats have changed. */
   readonly changed: () => void;
 }
@@ -43,7 +43,7 @@ interface Epoch {
 
 export class MembershipExchange {
   readonly #options: MembershipExchangeOptions;
-  /** The newest claim of each member. It may arrive before the charter of its epoch. */
+  /** The newest claim of each member. It may arrive before the room config of its epoch. */
   readonly #claims = new Map<MemberId, SeatsClaim>();
   /** `null` unless the protocol can change its members. */
   #epoch: Epoch | null = null;
@@ -103,12 +103,12 @@ export class MembershipExchange {
     const { membership } = epoch;
     for (let next = this.#newer(epoch); next; next = this.#newer(epoch)) membership.adopt(next);
     if (keyOf(membership.placed) === this.#settled) return;
-    const { self, tellAll, changed } = this.#options;
+    const { self, broadcast, changed } = this.#options;
     this.#settled = keyOf(membership.placed);
     this.#hasChanged = true;
     this.#hasSat ||= membership.members.includes(self);
     this.#options.notes.set(this.#note, JSON.stringify(claimOf(epoch)));
-    for (const claim of this.known()) tellAll(claim);
+    for (const claim of this.known()) broadcast(claim);
     changed();
   }
 

@@ -11,7 +11,7 @@ import { unstoredSchema } from '#runtime/host/disk-cache.ts';
 import { clusterSchema } from '#runtime/host/wire.ts';
 import type { Activity } from './activity.ts';
 import { overspentSchema } from './guard/overspenders.ts';
-import { botsMax, signedCharterSchemaOf } from './charter/charter.ts';
+import { botsMax, signedRoomConfigSchemaOf } from './config/room-config.ts';
 import { deviceSchema } from './entry/device.ts';
 import { shareKeySchema } from './accountability/share-keys.ts';
 import { slotsPerAnswerMax } from './accountability/divergence.ts';
@@ -19,12 +19,12 @@ import { diskLostSchema } from './seats/lost-disk.ts';
 import { seatsSchema } from './membership-exchange.ts';
 import { fileClaimSchema, fileOfferSchema } from './files/messages.ts';
 import { invitationSchema } from './invitations.ts';
-import { pairAnswerSchema, pairRequestSchema } from './charter/pairing.ts';
+import { pairAnswerSchema, pairRequestSchema } from './config/pairing.ts';
 import { historySchema, historyWantedSchema } from './epoch/histories.ts';
 import { recordingSchema, recordingWantedSchema } from './recording/recordings.ts';
 
 /**
- * The facilitator shows everybody a moment of the past. This is no part of the charter: it orders nothing of the
+ * The facilitator shows everybody a moment of the past. This is no part of the room config: it orders nothing of the
  * replicas, and latecomers have no past to look at.
  */
 export const lookBackSchema = v.strictObject({
@@ -66,9 +66,9 @@ export const nothingDeclared: Declaration = { behaviours: [], lostDisk: false, l
 
 const sideSchema = v.strictObject({ replica: replicaIdSchema, votes: v.unknown() });
 
-/** The newest charter the sender knows. */
-export const charterMessageSchemaOf = (activities: readonly Activity[]) =>
-  v.strictObject({ type: v.literal('charter'), signed: signedCharterSchemaOf(activities) });
+/** The newest room config the sender knows. */
+export const roomConfigMessageSchemaOf = (activities: readonly Activity[]) =>
+  v.strictObject({ type: v.literal('roomConfig'), signed: signedRoomConfigSchemaOf(activities) });
 
 /** All other built-in messages. */
 export const roomMessageSchema = v.variant('type', [
@@ -163,7 +163,7 @@ export const roomMessageSchema = v.variant('type', [
   fileOfferSchema,
 ]);
 export type RoomMessage = v.InferOutput<
-  typeof roomMessageSchema | ReturnType<typeof charterMessageSchemaOf>
+  typeof roomMessageSchema | ReturnType<typeof roomConfigMessageSchemaOf>
 >;
 export type HistoryMessage = Extract<RoomMessage, { type: 'historyWanted' | 'history' }>;
 /** Messages about replicas that do not follow the protocol. */

@@ -2,7 +2,7 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
-import type { Attendance } from './charter/attendance.ts';
+import type { Attendance } from './config/attendance.ts';
 import type { DeviceReport } from './entry/device.ts';
 import { keepWantsSeat } from './entry/room-record.ts';
 import type { Members } from './members.ts';

@@ -9,7 +9,7 @@ import { sectionOf } from './guard/sections.ts';
 import type { RoomMessage } from './messages.ts';
 import { declaredFaults, machineReport, ReportFilter, storeReport } from './reports.ts';
 import type { RoomSession } from './session.ts';
-import type { SessionNews } from './session-events.ts';
+import type { SessionEvent } from './session-events.ts';
 
 type Store = Extract<FromReplica, { type: 'store' }>;
 
@@ -18,14 +18,14 @@ const storeRepeatMs = 10_000;
 
 export class Reporter {
   readonly #session: RoomSession;
-  readonly #emit: (news: SessionNews) => void;
+  readonly #emit: (news: SessionEvent) => void;
   readonly #filter = new ReportFilter();
   #store: { readonly run: EpochRun; readonly news: Store } | null = null;
   #storeDueAt = 0;
   #faults: RoomMessage | null = null;
 
   /** @param emit tells this tab's own screen */
-  constructor(session: RoomSession, emit: (news: SessionNews) => void) {
+  constructor(session: RoomSession, emit: (news: SessionEvent) => void) {
     this.#session = session;
     this.#emit = emit;
   }
@@ -57,7 +57,7 @@ export class Reporter {
     const settings = { ...controls.settings, faults: declaredFaults(run, mesh) };
     const report = machineReport(run, machine, settings, options.pace());
     const isDue = to === 'all' && this.#filter.passes(report, options.clock.now());
-    if (isDue && run.seated && !isSecret) relays.messenger.tellAll(sectionOf(report));
+    if (isDue && run.seated && !isSecret) relays.messenger.broadcast(sectionOf(report));
     this.#emit({ type: 'machine', from: id, report });
   }
 
@@ -80,9 +80,9 @@ export class Reporter {
 
   /** To be called every second or two. `members`: this one and those that it has links with. */
   tick(members: number): void {
-    const { charter, machine, options } = this.#session;
+    const { roomConfig, machine, options } = this.#session;
     // In a large room, hidden pages and relays get no trace, and rely on these reports.
-    if (charter?.relayed || members > limits.smallRoomMax) this.report();
+    if (roomConfig?.relayed || members > limits.smallRoomMax) this.report();
     else this.reportChange();
     const isDue = options.clock.now() >= this.#storeDueAt;
     if (isDue && machine?.condition === 'running') this.#reportStore();

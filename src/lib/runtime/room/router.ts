@@ -20,7 +20,7 @@ export type Routes = {
   readonly [Type in RoomMessage['type']]: Handler<Extract<RoomMessage, { type: Type }>>;
 };
 
-type Transport = Pick<Messenger, 'say' | 'tellAll'>;
+type Transport = Pick<Messenger, 'say' | 'broadcast'>;
 
 export interface RouterOptions {
   readonly messenger: Transport;
@@ -55,7 +55,7 @@ export class RoomRouter {
 
   /** Sends to all other members, as far as the message's row lets it travel. */
   broadcast(message: RoomMessage): void {
-    this.#transport.tellAll(sectionOf(message));
+    this.#transport.broadcast(sectionOf(message));
   }
 
   /** Throws if `activity` is not on this room's list. */
@@ -94,7 +94,7 @@ export class ActivityChannel<M extends Message> {
 
   /** See {@link RoomRouter.broadcast}. */
   broadcast(message: M): void {
-    this.#transport.tellAll(sectionOf(message));
+    this.#transport.broadcast(sectionOf(message));
   }
 
   /** Calls `listener` with each message that has passed its rule and its schema. Returns a function that stops this. */

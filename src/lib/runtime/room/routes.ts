@@ -3,15 +3,15 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { ForensicsMessage, RoomMessage } from './messages.ts';
 import type { Routes } from './router.ts';
 import type { RoomSession } from './session.ts';
-import type { SessionNews } from './session-events.ts';
+import type { SessionEvent } from './session-events.ts';
 
 /** A message without a handler does not compile. `emit` reaches the session's listeners. */
-export function routesOf(session: RoomSession, emit: (event: SessionNews) => void): Routes {
+export function routesOf(session: RoomSession, emit: (event: SessionEvent) => void): Routes {
   const toForensics = (from: MemberId, message: ForensicsMessage) =>
     session.forensics.receive(from, message);
   return {
     // The room and its people.
-    charter: (_from, { signed }) => session.keeper.offer(signed),
+    roomConfig: (_from, { signed }) => session.configStore.offer(signed),
     member: (from, message) => session.presence.onIntroduction(from, message),
     device: (from, report) => session.presence.onDevice(from, report),
     pairRequest: (from, message) => session.pairing.onMessage(from, message),
@@ -49,8 +49,8 @@ export function routesOf(session: RoomSession, emit: (event: SessionNews) => voi
     certificate: toForensics,
 
     // Collected on request.
-    historyWanted: (from, message) => session.inquiry?.onMessage(from, message),
-    history: (from, message) => session.inquiry?.onMessage(from, message),
+    historyWanted: (from, message) => session.linearizability?.onMessage(from, message),
+    history: (from, message) => session.linearizability?.onMessage(from, message),
     recordingWanted: (from, message) => session.recordings.onMessage(from, message),
     recording: (from, message) => session.recordings.onMessage(from, message),
   };
@@ -58,9 +58,9 @@ export function routesOf(session: RoomSession, emit: (event: SessionNews) => voi
 
 /** All that a member may have missed before its link came up. */
 export function greetingOf(session: RoomSession): readonly RoomMessage[] {
-  const { newest } = session.keeper;
+  const { newest } = session.configStore;
   return [
-    ...(newest ? [{ type: 'charter', signed: newest } as const] : []),
+    ...(newest ? [{ type: 'roomConfig', signed: newest } as const] : []),
     ...session.reporter.known(),
     ...session.seatClaims.known(),
     ...session.overspenders.known(),

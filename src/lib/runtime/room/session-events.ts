@@ -7,16 +7,16 @@ import type { LinkStatus } from '#runtime/mesh/transport.ts';
 import type { Settled } from '#runtime/tab/client/client-machine.ts';
 import type { ValuePart } from '#runtime/tab/worker-messages.ts';
 import type { ProvedFork } from './accountability/evidence-archive.ts';
-import type { Adopted } from './charter/charter-keeper.ts';
-import type { ControlsNews } from './controls.ts';
-import type { EpochNews, EpochRun } from './epoch/epoch-run.ts';
+import type { Adopted } from './config/config-store.ts';
+import type { ControlsEvent } from './controls.ts';
+import type { EpochEvent, EpochRun } from './epoch/epoch-run.ts';
 import type { Declaration, LookBackOrder, MachineReport } from './messages.ts';
 
 /** Events of a session, for screens and tests. */
-export type SessionNews =
-  /** Something has changed that listeners read again as a whole: members, links, charter, phase, machine or device. */
+export type SessionEvent =
+  /** Something has changed that listeners read again as a whole: members, links, room config, phase, machine or device. */
   | { readonly type: 'changed' }
-  | ({ readonly type: 'charter' } & Adopted)
+  | ({ readonly type: 'roomConfig' } & Adopted)
   | { readonly type: 'steps'; readonly from: ReplicaId; readonly batch: TraceBatch<unknown> }
   | { readonly type: 'machine'; readonly from: ReplicaId; readonly report: MachineReport }
   /** Faults that a member declares for its links. They may cut it off. */
@@ -32,9 +32,9 @@ export type SessionNews =
       readonly parts?: readonly (readonly ValuePart[])[];
       readonly total: number;
     }
-  | ControlsNews
+  | ControlsEvent
   | Settled
-  | Extract<EpochNews, { type: 'watched' }>
+  | Extract<EpochEvent, { type: 'watched' }>
   | { readonly type: 'epoch'; readonly run: EpochRun }
   | (LookBackOrder & { readonly from: MemberId })
   | { readonly type: 'link'; readonly status: LinkStatus }

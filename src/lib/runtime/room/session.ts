@@ -1,5 +1,5 @@
 /**
- * One member in one room. It builds the parts, and joins them to the links, the charter and the running epoch. The
+ * One member in one room. It builds the parts, and joins them to the links, the room config and the running epoch. The
  * parts get their messages from the router (routes.ts). Any kind of link will do: WebRTC, or loopback in one page.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
@@ -9,17 +9,17 @@ import type { FaultyMesh } from '#runtime/mesh/faults.ts';
 import type { LinkStatus } from '#runtime/mesh/transport.ts';
 import type { MachineState } from '#runtime/tab/replica/replica-machine.ts';
 import { checkSlackMs } from '#runtime/tab/clock.ts';
-import { otherSide, type Charter } from './charter/charter.ts';
-import { Attendance } from './charter/attendance.ts';
-import { CharterKeeper, type Adopted } from './charter/charter-keeper.ts';
-import { Pairing } from './charter/pairing.ts';
+import { otherSide, type RoomConfig } from './config/room-config.ts';
+import { Attendance } from './config/attendance.ts';
+import { RoomConfigStore, type Adopted } from './config/config-store.ts';
+import { Pairing } from './config/pairing.ts';
 import { TabControls } from './controls.ts';
 import { RoomForensics } from './accountability/forensics.ts';
 import { ShareKeyRound } from './accountability/share-key-round.ts';
 import { DeviceReporter, type DeviceReport } from './entry/device.ts';
 import { BaseStates } from './epoch/base-state.ts';
 import { EpochEnds } from './epoch/epoch-ends.ts';
-import { type EpochNews, EpochRun } from './epoch/epoch-run.ts';
+import { type EpochEvent, EpochRun } from './epoch/epoch-run.ts';
 import { Freeze } from './epoch/freeze.ts';
 import { genesisDigest, type Genesis } from './epoch/genesis.ts';
 import { RoomFiles } from './files/room-files.ts';
@@ -39,11 +39,11 @@ import { RoomRouter } from './router.ts';
 import { greetingOf, routesOf } from './routes.ts';
 import { Relays, roomNow } from './relays/relays.ts';
 import { reportPauseMs } from './reports.ts';
-import { Inquiry } from './epoch/inquiry.ts';
+import { LinearizabilityCheck } from './epoch/linearizability-check.ts';
 import { Moderation } from './moderation/moderation.ts';
-import type { SessionNews } from './session-events.ts';
+import type { SessionEvent } from './session-events.ts';
 import type { SessionOptions } from './session-options.ts';
-import type { Farewell } from '#runtime/mesh/farewells.ts';
+import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
 import { silentFailure } from '#protocols/shared/contract/sandbox.ts';
 import { Reporter } from './reporter.ts';
 
@@ -62,7 +62,7 @@ export class RoomSession {
   readonly attendance: Attendance;
   readonly invitations: Invitations;
   readonly moderation: Moderation = new Moderation(this);
-  readonly keeper: CharterKeeper;
+  readonly configStore: RoomConfigStore;
   readonly pairing: Pairing;
 
   readonly bases: BaseStates;
@@ -80,8 +80,8 @@ export class RoomSession {
   run: EpochRun | null = null;
   machine: MachineState | null = null;
   /** Whether one order explains what the clients of this epoch saw. */
-  inquiry: Inquiry | null = null;
-  readonly #listeners = new Set<(news: SessionNews) => void>();
+  linearizability: LinearizabilityCheck | null = null;
+  readonly #listeners = new Set<(news: SessionEvent) => void>();
   #left = false;
   #isSecret = false;
   readonly #changed = (): void => this.#tell({ type: 'changed' });
@@ -92,7 +92,7 @@ export class RoomSession {
     this.id = seat.id;
     this.mesh = mesh;
     const parts = this.#sharedOptions();
-    const { tell, say, tellAll } = parts;
+    const { tell, say, broadcast } = parts;
     this.controls = new TabControls(this, {
       tell,
       declare: () => {
@@ -110,26 +110,26 @@ export class RoomSession {
     this.invitations = new Invitations(this.attendance);
     const { router, members, attendance } = this;
     this.presence = new PresenceTracker({ ...parts, router, messenger, members, attendance });
-    this.keeper = new CharterKeeper({
+    this.configStore = new RoomConfigStore({
       ...parts,
-      heard: (signed) => tellAll({ type: 'charter', signed }),
+      heard: (signed) => broadcast({ type: 'roomConfig', signed }),
       adopted: (news) => this.#adopt(news),
     });
-    this.pairing = new Pairing({ ...parts, keeper: this.keeper });
-    this.bases = new BaseStates(seat, clock, (state) => tellAll({ type: 'stateWanted', state }));
+    this.pairing = new Pairing({ ...parts, configStore: this.configStore });
+    this.bases = new BaseStates(seat, clock, (state) => broadcast({ type: 'stateWanted', state }));
     this.ends = new EpochEnds({ ...parts, router, bases: this.bases });
     this.seatClaims = new MembershipExchange({
       ...parts,
-      notes: options.platform.browserNotes,
+      notes: options.platform.browserStorage,
       isFacilitator: (member) => this.facilitators.includes(member),
     });
     this.shareKeys = new ShareKeyRound(parts, members, say);
-    this.recordings = new Recordings(parts, this.keeper, say);
+    this.recordings = new Recordings(parts, this.configStore, say);
     this.forensics = new RoomForensics({
       ...parts,
       signer: seat.signer,
-      tellAll: (message) => {
-        if (!this.#isSecret) tellAll(message);
+      broadcast: (message) => {
+        if (!this.#isSecret) broadcast(message);
       },
     });
     this.files = new RoomFiles({ ...parts, run: () => this.run });
@@ -152,9 +152,9 @@ export class RoomSession {
       keyOf: (member: MemberId) => this.relays.keyOf(member),
       isRelayed: () => this.relays.messenger.clusterMembers !== null,
       say: (to: MemberId, message: RoomMessage) => this.router.send(to, message),
-      tellAll: (message: RoomMessage) => this.router.broadcast(message),
+      broadcast: (message: RoomMessage) => this.router.broadcast(message),
       greeting: () => greetingOf(this),
-      tell: (news: SessionNews) => this.#tell(news),
+      tell: (news: SessionEvent) => this.#tell(news),
       changed: this.#changed,
     };
   }
@@ -182,12 +182,12 @@ export class RoomSession {
     });
   }
 
-  /** Loads what the seat has stored about the room. The founder of a new room writes its first charter. */
+  /** Loads what the seat has stored about the room. The founder of a new room writes its first room config. */
   async begin(): Promise<void> {
-    const { keeper } = this;
+    const { configStore } = this;
     await this.files.load();
-    await keeper.load();
-    if (this.id === this.founder && !keeper.newest) await keeper.order(() => ({}));
+    await configStore.load();
+    if (this.id === this.founder && !configStore.newest) await configStore.order(() => ({}));
     this.#reportLater();
     this.relays.begin();
     const over = (): boolean => this.#left || this.run !== null;
@@ -202,35 +202,38 @@ export class RoomSession {
 
   /** All who may give orders: the founder, then the deputies. */
   get facilitators(): readonly MemberId[] {
-    return this.keeper.facilitators;
+    return this.configStore.facilitators;
   }
 
   get isFacilitator(): boolean {
     return this.facilitators.includes(this.id);
   }
 
-  /** The order that signed {@link charter}; `null` before the first. */
+  /** The order that signed {@link roomConfig}; `null` before the first. */
   get order(): SignedOrder | null {
-    return this.keeper.newest?.order ?? null;
+    return this.configStore.newest?.order ?? null;
   }
 
   get door(): Door {
     return this.order?.door ?? openDoor;
   }
 
-  get charter(): Charter | null {
-    return this.keeper.newest?.charter ?? null;
+  get roomConfig(): RoomConfig | null {
+    return this.configStore.newest?.roomConfig ?? null;
   }
 
   /** The facilitator who conducts lessons; `null` if there are none, or if that deputy was withdrawn. */
   get conductor(): MemberId | null {
-    const conductor = this.charter?.conductor;
+    const conductor = this.roomConfig?.conductor;
     return conductor && this.facilitators.includes(conductor) ? conductor : null;
   }
 
   /** Whether the order puts `member` into the hall. A bot is where the person of its tab is. */
   isInHall(member: MemberId): boolean {
-    return isInHall(this.order, this.charter?.bots.find(({ id }) => id === member)?.tab ?? member);
+    return isInHall(
+      this.order,
+      this.roomConfig?.bots.find(({ id }) => id === member)?.tab ?? member,
+    );
   }
 
   get isSecret(): boolean {
@@ -250,7 +253,7 @@ export class RoomSession {
   }
 
   /** Calls `listener` with all news. Returns a function that stops this. */
-  listen(listener: (news: SessionNews) => void): () => void {
+  listen(listener: (news: SessionEvent) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }
@@ -268,7 +271,7 @@ export class RoomSession {
   }
 
   /** Says goodbye and stops everything. */
-  leave(reason: Farewell): void {
+  leave(reason: CloseReason): void {
     if (this.#left) return;
     this.#left = true;
     this.relays.end();
@@ -324,7 +327,7 @@ export class RoomSession {
     dialler.drop(member, mutedWords);
     this.overspenders.muted(member, ms);
     clock.setTimeout(() => {
-      const tab = this.charter?.bots.find(({ id }) => id === member)?.tab ?? member;
+      const tab = this.roomConfig?.bots.find(({ id }) => id === member)?.tab ?? member;
       if (this.#rolesOf(member).length > 0) dialler.dial(member, tab);
     }, ms + 1);
   }
@@ -336,7 +339,7 @@ export class RoomSession {
       this.reporter.forget();
     }
     // With relays, links are dropped on purpose. Then only the signaling server says who is gone.
-    const mustBeLinked = !this.charter?.relayed || this.isInHall(peer);
+    const mustBeLinked = !this.roomConfig?.relayed || this.isInHall(peer);
     if (state === 'down' && mustBeLinked) this.members.note(peer, { present: false });
     this.relays.heard(status);
     if (state !== 'connecting') this.presence.linksChanged();
@@ -346,15 +349,15 @@ export class RoomSession {
 
   #adopt(news: Adopted): void {
     if (this.#left) return;
-    const { charter } = news;
-    this.controls.followHeals(charter.heals);
-    if (charter.genesis) this.#enter(charter.genesis.genesis);
-    this.run?.setStoppers(charter.next ? 'anybody' : this.facilitators);
-    if (!charter.lies && this.forensics.isLying) this.forensics.behave([]);
-    if (!charter.lies) this.controls.stopLyingDisk();
-    this.freeze.order(charter);
-    this.#tell({ type: 'charter', ...news });
-    if (this.mesh.setOtherSide(otherSide(charter.partition, this.id))) this.#declare();
+    const { roomConfig } = news;
+    this.controls.followHeals(roomConfig.heals);
+    if (roomConfig.genesis) this.#enter(roomConfig.genesis.genesis);
+    this.run?.setStoppers(roomConfig.next ? 'anybody' : this.facilitators);
+    if (!roomConfig.lies && this.forensics.isLying) this.forensics.behave([]);
+    if (!roomConfig.lies) this.controls.stopLyingDisk();
+    this.freeze.order(roomConfig);
+    this.#tell({ type: 'roomConfig', ...news });
+    if (this.mesh.setOtherSide(otherSide(roomConfig.partition, this.id))) this.#declare();
     this.#changed();
   }
 
@@ -366,7 +369,7 @@ export class RoomSession {
     const run = new EpochRun(genesis, this.options.seat, this, (news) => this.#onEpoch(run, news));
     this.run = run;
     this.seatClaims.begin(run);
-    this.inquiry = new Inquiry(this.id, this, run, this.options);
+    this.linearizability = new LinearizabilityCheck(this.id, this, run, this.options);
     this.forensics.begin(run);
     run.setFrozen(this.freeze.frozen);
     run.setDevice(this.controls.device);
@@ -377,7 +380,7 @@ export class RoomSession {
     this.#tell({ type: 'epoch', run });
   }
 
-  #onEpoch(run: EpochRun, news: EpochNews): void {
+  #onEpoch(run: EpochRun, news: EpochEvent): void {
     switch (news.type) {
       case 'send':
         for (const { to, sections } of news.dispatches) {
@@ -400,7 +403,7 @@ export class RoomSession {
         this.#onTrace(this.id, 'steps', news.bytes);
         return run.machine?.traceTaken();
       case 'store':
-        if (this.inquiry) this.inquiry.executed = news.clients;
+        if (this.linearizability) this.linearizability.executed = news.clients;
         return this.reporter.onStore(run, news);
       case 'ended':
         return void this.ends.reportOwn(run.setting.cluster, news);
@@ -447,7 +450,7 @@ export class RoomSession {
     this.options.clock.setTimeout(() => this.#reportLater(), reportPauseMs(members), checkSlackMs);
   }
 
-  #tell(news: SessionNews): void {
+  #tell(news: SessionEvent): void {
     for (const listener of this.#listeners) listener(news);
   }
 }

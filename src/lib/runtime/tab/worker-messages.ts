@@ -27,7 +27,7 @@ import type { Timing } from '#protocols/shared/contract/timing.ts';
 import { batchSummarySchema, type Frozen } from '#protocols/shared/contract/summary.ts';
 import type { FileFailure } from '#protocols/shared/contract/sandbox.ts';
 import type { ComparedStep } from '#runtime/lie/comparison.ts';
-import type { WatchNews } from '#protocols/shared/programs/watch.ts';
+import type { WatchUpdate } from '#protocols/shared/programs/watch.ts';
 import { descriptionSchema } from './message-words.ts';
 import type { Receipt } from './window.ts';
 import type { Section } from '#runtime/mesh/transport.ts';
@@ -204,7 +204,7 @@ export type FromReplica =
       readonly digest: string;
       readonly snapshot: ServiceSnapshot;
     }
-  | ({ readonly type: 'watched' } & WatchNews)
+  | ({ readonly type: 'watched' } & WatchUpdate)
   /** Slots executed since the last such message, oldest first. */
   | { readonly type: 'executed'; readonly slots: readonly ExecutedSlot[] }
   | Receipt

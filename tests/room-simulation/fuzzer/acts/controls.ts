@@ -158,7 +158,7 @@ export const controlActs = {
     const steps = [...delivers, ...(hand?.timers.map(({ expire }) => expire) ?? [])];
     return withOne(random, steps, (step) => step && stepByHand(screen.session, step));
   }),
-  'check the history': onScreen(1, ({ screen }) => screen.inquire(false)),
+  'check the history': onScreen(1, ({ screen }) => screen.startLinearizabilityCheck(false)),
   'change the wish for a seat': onScreen(1, ({ screen: { session } }) =>
     session.setWantsSeat(!session.presence.wantsSeat),
   ),

@@ -1,6 +1,6 @@
 /** What happens to tabs, devices, the network and the server. */
 import type { Random } from '#runtime/simulator/random.ts';
-import { abandonedAfterMs } from '#runtime/room/charter/attendance.ts';
+import { abandonedAfterMs } from '#runtime/room/config/attendance.ts';
 import type { Person } from '../../person.ts';
 import type { DeviceTraits } from '../../world/device.ts';
 import { roomsAddress, type Ending } from '../../world/tab.ts';

@@ -24,9 +24,9 @@ export const evidenceOn = (viewer: Person): string[] =>
 
 /** Exports what was signed, as *Save what was signed* does, and checks it as `npm run synod -- verify` does. All lines must be valid. */
 export async function verifyTranscript(room: Classroom, owner: Person) {
-  const { forensics, keeper } = sessionOf(owner);
+  const { forensics, configStore } = sessionOf(owner);
   let text: string | null = null;
-  void forensics.transcript(present(keeper.newest)).then((saved) => (text = saved));
+  void forensics.transcript(present(configStore.newest)).then((saved) => (text = saved));
   const saved = await waitFor(room, screensMsMax, (): string | null => text);
   const lines = saved.trimEnd().split('\n');
   const { opening, problems, convictions, forks } = checkTranscript(lines);

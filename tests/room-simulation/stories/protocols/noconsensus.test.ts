@@ -55,10 +55,10 @@ test('[NCS1] [NCS2] both sides answer and sell the car, become equal, and fail t
     expect(textsOf(lossesOn(ana))).toContain('lunch: Ben’s “soup” lost to Dan’s “pizza”.');
     await expectText(room, () => ownLossesOn(ben), 'Your “soup” lost to Dan’s “pizza”.');
 
-    present(ben.screen).inquire(false);
+    present(ben.screen).startLinearizabilityCheck(false);
     const { verdict, witness } = await waitFor(room, screensMsMax, () => {
-      const { inquiry } = viewOf(ben);
-      return inquiry.state === 'done' && inquiry;
+      const { linearizability } = viewOf(ben);
+      return linearizability.state === 'done' && linearizability;
     });
     expect(verdict).toBe('violation');
     expect(witness.map(({ command }) => command).join()).toContain('cas "free"');

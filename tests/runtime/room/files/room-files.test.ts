@@ -40,7 +40,7 @@ async function loaded(): Promise<RoomFiles> {
     draft: () => draft,
     run: () => run,
     facilitators: () => facilitators,
-    tellAll: (message) => said.push(message),
+    broadcast: (message) => said.push(message),
     changed: () => undefined,
   });
   await made.load();

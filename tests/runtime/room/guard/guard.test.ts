@@ -30,7 +30,7 @@ test('[T3] the type of a message is known before it is unpacked, and it cannot b
 });
 
 describe('races', () => {
-  test('[T3] a message that overtakes the charter passes when its sender gets the role', () => {
+  test('[T3] a message that overtakes the room config passes when its sender gets the role', () => {
     desk.roles.set(ben, ['watcher']);
     desk.send(ben, sectionWith('declared'));
     desk.clock.advance(5_000);

@@ -204,11 +204,11 @@ describe('a hidden value', () => {
     expect(filter()(kept[0])).toBe('Ana has a put k = a');
   });
 
-  test('[T6] is hidden where a log shortens it too, and is not in the charter', () => {
+  test('[T6] is hidden where a log shortens it too, and is not in the room config', () => {
     const value = 'RUDE '.repeat(100);
     const kept = [logged(eve, put('k', value)), stored([['k', value]], [eve])];
     room.order(hide(rowOf('RUDE').fingerprints));
-    expect(JSON.stringify([filter()(kept), room.charter])).not.toContain('RUDE');
+    expect(JSON.stringify([filter()(kept), room.roomConfig])).not.toContain('RUDE');
   });
 });
 

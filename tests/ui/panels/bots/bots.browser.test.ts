@@ -3,15 +3,15 @@ import { afterEach, expect, test, vi } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { LoopbackHub } from '#runtime/mesh/loopback.ts';
 import { Bots } from '#runtime/room/seats/bots.ts';
-import type { Visit } from '#runtime/room/entry/room-entry.ts';
+import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import { DoorKeeper } from '#runtime/room/entry/door-keeper.ts';
 import { hallOf } from '#runtime/room/entry/hall-hosting.ts';
-import { Facilitator } from '#runtime/room/charter/facilitator.ts';
+import { Facilitator } from '#runtime/room/config/facilitator.ts';
 import { openMember, type Member } from '#runtime/room/member.ts';
 import { createSeat, forgetAll, offers, type Seat } from '#runtime/room/seats/seats.ts';
 import { WorkerClock } from '#runtime/tab/clock.ts';
 import { seatOfTab } from '#runtime/tab/storage/seat-index.ts';
-import { type Orders, ordersOf } from '#ui/panels/facilitator/orders.ts';
+import { type FacilitatorActions, ordersOf } from '#ui/panels/facilitator/orders.ts';
 import { browserMember } from '#runtime/platform/browser-member.ts';
 import { present } from '../../../setup/present.ts';
 import { createPorts } from '../../../runtime/mesh/ports.ts';
@@ -22,7 +22,7 @@ const pace = { lagMs: 0, pageLagMs: 0, presence: 'visible', sleeps: 0, sleptMs: 
 interface Tab extends Member {
   readonly seat: Seat;
   readonly bots: Bots;
-  readonly orders: Orders;
+  readonly orders: FacilitatorActions;
 }
 
 let tabs: Tab[] = [];
@@ -74,7 +74,7 @@ async function open(seat: Seat, hub: LoopbackHub, founder = seat.id): Promise<Ta
     relay() {},
     onHallFrame: () => () => {},
   });
-  const visit: Visit = {
+  const visit: RoomHandle = {
     code,
     session,
     facilitator,
@@ -146,7 +146,7 @@ test('Ben gets the seat of a bot of Raft while the cluster runs, and the bot is 
   const person = { id: ben.seat.id, name: 'Ben' };
   const seat = { id: bot, name: '' };
   await leo.orders.giveSeat({ person, bot: seat, forecast: '', by });
-  const isKnown = () => leo.session.charter?.bots.some(({ id }) => id === bot);
+  const isKnown = () => leo.session.roomConfig?.bots.some(({ id }) => id === bot);
   await vi.waitUntil(() => !isKnown(), soon);
   expect(leo.session.run?.membership.voters).toContain(ben.seat.id);
   expect(present(leo.session.run).membership.voters).not.toContain(bot);
@@ -165,7 +165,10 @@ test('a start that follows the choices of the lobby at once has them all', async
   void orders.chooseProfile('lecture');
   void orders.chooseProtocol('vr');
   await orders.start();
-  expect(session.charter?.genesis?.genesis).toMatchObject({ protocol: 'vr', profile: 'lecture' });
+  expect(session.roomConfig?.genesis?.genesis).toMatchObject({
+    protocol: 'vr',
+    profile: 'lecture',
+  });
 });
 
 test('bots leave and return with their tab, and their seats are offered to nobody else', async () => {
@@ -182,6 +185,6 @@ test('bots leave and return with their tab, and their seats are offered to nobod
   expect(again.bots.sessions.map(({ id }) => id)).toEqual(ids);
   expect(again.bots.sessions.map(({ options }) => options.seat.pageIncarnation)).toEqual([1, 2, 2]);
   await again.orders.remove(ids[1] as (typeof ids)[number]);
-  expect(again.session.charter?.bots.map(({ id }) => id)).toEqual([ids[2]]);
+  expect(again.session.roomConfig?.bots.map(({ id }) => id)).toEqual([ids[2]]);
   expect((await indexedDB.databases()).map(({ name }) => name).join()).not.toContain(ids[1]);
 });

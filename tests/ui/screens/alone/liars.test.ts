@@ -76,11 +76,11 @@ test('after a reload, a screen still knows the values that evidence names', asyn
   const { convictions, reports } = timeline.last;
   const before = new Proposals('pbft');
   const after = new Proposals('pbft');
-  before.keepIn(browserPage.tabNotes, 'reports');
+  before.keepIn(browserPage.tabStorage, 'reports');
   for (const { id, summary } of timeline.frames.flatMap(({ replicas }) => replicas))
     if (summary) before.addSummary(id, summary);
   before.about(convictions, null);
-  after.keepIn(browserPage.tabNotes, 'reports');
+  after.keepIn(browserPage.tabStorage, 'reports');
   expect(Object.keys(reports)).toHaveLength(2);
   expect(after.about(convictions, null)).toEqual(reports);
 });

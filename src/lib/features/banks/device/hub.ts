@@ -31,7 +31,7 @@ import { Way, type KnownEpochs } from './way.ts';
 
 export interface HubDevice extends BankingDevice {
   readonly say: (account: number, message: BankingMessage) => void;
-  readonly tellAll: (message: BankingMessageOf<'bankBoard'>) => void;
+  readonly broadcast: (message: BankingMessageOf<'bankBoard'>) => void;
   /** Only a hub that can load again needs it. */
   readonly disk?: HubDisk;
 }
@@ -136,7 +136,7 @@ export class Hub {
     const text = JSON.stringify(board);
     if (text === this.#told.text && now - this.#told.at < tellMs) return;
     this.#told = { text, at: now };
-    this.#device.tellAll({ type: 'bankBoard', ledger: this.#game.ledger, board });
+    this.#device.broadcast({ type: 'bankBoard', ledger: this.#game.ledger, board });
   }
 
   close(): void {

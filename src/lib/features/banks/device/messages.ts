@@ -44,7 +44,7 @@ const gameSchema = v.strictObject({
 export type BankGame = v.InferOutput<typeof gameSchema>;
 export type BankSwitches = BankGame['switches'];
 
-/** A part of the big room's charter. */
+/** A part of the big room's config. */
 export const banksOrderSchema = v.strictObject({
   /** The facilitator whose tab is the hub. */
   tab: replicaIdSchema,

@@ -62,9 +62,9 @@ export class SimulatedBanks {
     this.phones = Array.from({ length: options.accounts }, (_, self) => this.#phone(self));
     const say = (account: number, message: BankingMessage): void =>
       this.#carry(message, () => this.phones[account]?.onMessage(message));
-    const tellAll = (message: BankingMessage): void =>
+    const broadcast = (message: BankingMessage): void =>
       this.phones.forEach((_, account) => say(account, message));
-    this.hub = new Hub({ ...this.#device(0, hubClient), say, tellAll }, options.game);
+    this.hub = new Hub({ ...this.#device(0, hubClient), say, broadcast }, options.game);
     for (const { simulation } of clusters) simulation.start();
     this.#tick();
   }

@@ -1,4 +1,4 @@
-/** The screens of two banks in a room. They load when the big room's charter has the game. */
+/** The screens of two banks in a room. They load when the big room's config has the game. */
 import { banksActivity } from '#features/banks/activity.ts';
 import type { BanksOrder } from '#features/banks/device/messages.ts';
 import type { ActivityUi } from '#ui/screens/room/activity.svelte.ts';

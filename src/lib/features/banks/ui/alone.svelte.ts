@@ -7,7 +7,7 @@ import type { BankGame } from '#features/banks/device/messages.ts';
 import type { Phone } from '#features/banks/device/phone.ts';
 import { SimulatedBanks, withoutFaults } from '#features/banks/simulation/banks.ts';
 import { Simulation } from '#runtime/simulator/simulation.ts';
-import { tabNotes } from '#runtime/tab/storage/site-data.ts';
+import { tabStorage } from '#runtime/tab/storage/site-data.ts';
 import { aloneNames } from '#ui/screens/alone/scenarios.ts';
 import { BankLog } from './log.ts';
 import { phoneViewOf, type BanksTable, type BanksView } from './view.ts';
@@ -22,7 +22,7 @@ const headStartTicks = 4_000;
 const sceneNote = 'synod-banks-scene';
 
 function keptGame(): BankGame {
-  const scene = scenes.findIndex(({ name }) => name === tabNotes.get(sceneNote));
+  const scene = scenes.findIndex(({ name }) => name === tabStorage.get(sceneNote));
   return scene < 0 ? firstGame : atScene(firstGame, scene, Array(accounts).fill(true));
 }
 
@@ -71,7 +71,7 @@ export class BanksAlone implements BanksTable {
   readonly lead: BanksTable['lead'] = (change: (game: BankGame) => BankGame) => {
     this.#game = change(this.#game);
     this.#banks.follow(this.#game);
-    tabNotes.set(sceneNote, sceneIn(this.#game).name);
+    tabStorage.set(sceneNote, sceneIn(this.#game).name);
     if (sceneIn(this.#game).round !== null) {
       this.#person = 0;
       this.heal();

@@ -4,9 +4,9 @@ import { isolated } from '#protocols/shared/contract/words.ts';
 import { seatsEnough } from '#protocols/registry.ts';
 import type { BanksOrder, BankGame } from '#features/banks/device/messages.ts';
 import { RoomBanking } from '#features/banks/in-room.ts';
-import type { Visit } from '#runtime/room/entry/room-entry.ts';
+import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import { firstChoice } from '#ui/panels/epoch/choice.ts';
-import type { Orders } from '#ui/panels/facilitator/orders.ts';
+import type { FacilitatorActions } from '#ui/panels/facilitator/orders.ts';
 import type { ActivityInstance } from '#ui/screens/room/activity.svelte.ts';
 import type { BanksController } from './controller.ts';
 import { offered, phoneViewOf, turnScene, type BanksTable, type BanksView } from './view.ts';
@@ -16,9 +16,9 @@ const gatherMs = 10_000;
 
 export class BanksInRoom implements BanksTable, ActivityInstance<BanksOrder> {
   readonly #controller: BanksController;
-  readonly #visit: Visit;
-  readonly #home: Visit;
-  readonly #orders: Orders;
+  readonly #visit: RoomHandle;
+  readonly #home: RoomHandle;
+  readonly #orders: FacilitatorActions;
   readonly #banking: RoomBanking;
   #order: BanksOrder;
   #changes = $state(0);
@@ -63,7 +63,7 @@ export class BanksInRoom implements BanksTable, ActivityInstance<BanksOrder> {
   get hasBots(): boolean {
     void this.#changes;
     const { group, session } = this.#visit;
-    return !!group && session.isFacilitator && !!session.charter?.bots.length;
+    return !!group && session.isFacilitator && !!session.roomConfig?.bots.length;
   }
 
   /** A press of a clicker. */
@@ -101,10 +101,10 @@ export class BanksInRoom implements BanksTable, ActivityInstance<BanksOrder> {
 
   async #startBank(): Promise<void> {
     const { session, group } = this.#visit;
-    const { charter, options } = session;
-    if (!group || !session.isFacilitator || !charter || charter.genesis) return;
+    const { roomConfig, options } = session;
+    if (!group || !session.isFacilitator || !roomConfig || roomConfig.genesis) return;
     if (this.#waitsSince === null) return;
-    const isPerson = (id: MemberId): boolean => !charter.bots.some((bot) => bot.id === id);
+    const isPerson = (id: MemberId): boolean => !roomConfig.bots.some((bot) => bot.id === id);
     const people = firstChoice(session).seats.filter(isPerson).length;
     const isLate = options.clock.now() - this.#waitsSince > gatherMs;
     if (people < group.group.members.length && !isLate) return;
@@ -112,8 +112,8 @@ export class BanksInRoom implements BanksTable, ActivityInstance<BanksOrder> {
     const wanted = this.#order.protocols[group.number - 1];
     const protocol = offered.find((name) => name === wanted) ?? offered[0];
     await this.#orders.chooseProtocol(protocol);
-    await this.#orders.chooseProfile(this.#home.session.charter?.profile ?? charter.profile);
-    const missing = seatsEnough(protocol) - people - charter.bots.length;
+    await this.#orders.chooseProfile(this.#home.session.roomConfig?.profile ?? roomConfig.profile);
+    const missing = seatsEnough(protocol) - people - roomConfig.bots.length;
     if (missing > 0) await this.#orders.addBots(missing);
     // A new bot needs a moment for its links. The next call finds it, or tries again.
     if (firstChoice(session).seats.length >= seatsEnough(protocol)) await this.#orders.start();

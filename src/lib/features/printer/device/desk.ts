@@ -16,7 +16,7 @@ import {
   sessionKey,
   type LockState,
 } from '#features/printer/program/text.ts';
-import type { WatchEvent, WatchNews } from '#protocols/shared/programs/watch.ts';
+import type { WatchEvent, WatchUpdate } from '#protocols/shared/programs/watch.ts';
 import type { ProgramRunner } from '#runtime/host/program-runner.ts';
 import type { PrintingDevice } from './device.ts';
 import { printingLimits, type DeskOrder, type PrinterBoard, type Slip } from './messages.ts';
@@ -135,7 +135,7 @@ export class PrintingDesk {
   }
 
   /** Takes news of the own replica, and returns the events that are new. */
-  onWatch(news: WatchNews): readonly WatchEvent[] {
+  onWatch(news: WatchUpdate): readonly WatchEvent[] {
     const events = this.sight.addNews(news);
     if (events.length > 0) this.#heard = [...this.#heard, ...events].slice(-heardMax);
     return events;

@@ -24,7 +24,7 @@ type Of<S extends v.GenericSchema> = Frozen<v.InferOutput<S>>;
 export const guards = ['none', 'lock', 'fencing'] as const;
 export type PrinterGuard = (typeof guards)[number];
 
-/** A part of the charter. */
+/** A part of the room config. */
 export const printerOrderSchema = v.strictObject({
   /** The facilitator in whose tab the printer is. */
   tab: replicaIdSchema,

@@ -5,7 +5,7 @@ import { isSame } from '#protocols/shared/kit/same.ts';
 import type { KeySeen } from '#features/printer/program/lock.ts';
 import { lockStateOf, sessionKey } from '#features/printer/program/text.ts';
 import { PollProgram, type Polled } from '#protocols/shared/programs/poll.ts';
-import { KeyWatch, type WatchEvent, type WatchNews } from '#protocols/shared/programs/watch.ts';
+import { KeyWatch, type WatchEvent, type WatchUpdate } from '#protocols/shared/programs/watch.ts';
 import type { ProgramRunner } from '#runtime/host/program-runner.ts';
 import type { PrintingDevice } from './device.ts';
 
@@ -57,7 +57,7 @@ export class Sight {
   }
 
   /** Takes news of the own replica, and returns the events that are new. */
-  addNews(news: WatchNews): readonly WatchEvent[] {
+  addNews(news: WatchUpdate): readonly WatchEvent[] {
     const events = this.watch.addNews(news);
     if (events.length > 0) this.#tell();
     return events;

@@ -3,7 +3,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { lockRules, type LockRules } from '#features/printer/program/rules.ts';
 import { timeToLiveOf } from '#features/printer/program/text.ts';
-import { ChangeFeed, type WatchEvent, type WatchNews } from '#protocols/shared/programs/watch.ts';
+import { ChangeFeed, type WatchEvent, type WatchUpdate } from '#protocols/shared/programs/watch.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
 import { PrintingDesk } from '#features/printer/device/desk.ts';
 import { tickMs, watchedPrefixes, type PrintingDevice } from '#features/printer/device/device.ts';
@@ -86,7 +86,7 @@ export class SimulatedPrinting {
     this.#feeds.get(replica)?.afterStep(effects);
   }
 
-  onWatch(person: number, news: WatchNews): void {
+  onWatch(person: number, news: WatchUpdate): void {
     const events = this.desks[person]?.onWatch(news) ?? [];
     this.#options.onWatched?.(person, events);
   }

@@ -1,4 +1,4 @@
-/** The printer's screens in a room. They load when the charter has a printer. */
+/** The printer's screens in a room. They load when the room config has a printer. */
 import { printerActivity } from '#features/printer/activity.ts';
 import type { PrinterOrder } from '#features/printer/device/messages.ts';
 import type { ActivityUi } from '#ui/screens/room/activity.svelte.ts';

@@ -9,10 +9,10 @@ import { secretSeatsOf } from '#features/workshop/lessons/roles/secret-roles.ts'
 import { actionsOf, lessonClusterOf } from '#features/workshop/lessons/run.ts';
 import { configOf } from '#runtime/room/activity.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
-import type { Orders } from '#ui/panels/facilitator/orders.ts';
+import type { FacilitatorActions } from '#ui/panels/facilitator/orders.ts';
 
 export interface ClusterControls {
-  readonly orders: Orders;
+  readonly orders: FacilitatorActions;
   readonly activities: { readonly printer: PrinterController };
 }
 
@@ -29,7 +29,7 @@ export async function startLessonCluster(
   const seats = secretSeatsOf(lesson, run);
   // A new bot proves its key a moment later.
   if (seats.some((id) => id !== session.id && !session.relays.keyOf(id))) return;
-  if (!session.charter?.lies && actionsOf(lesson).some(isLie)) await orders.allowLies(true);
+  if (!session.roomConfig?.lies && actionsOf(lesson).some(isLie)) await orders.allowLies(true);
   await orders.healAll();
   await setPrinter(session, controls, cluster.printer ?? null);
   await orders.newEpoch({ protocol, profile, seats, state: 'empty', bug, switches });
@@ -58,7 +58,8 @@ export function printerBoardOf(
   { activities }: ClusterControls,
 ): PrinterBoard | undefined {
   return (
-    (configOf(session.charter, printerActivity) && activities.printer.instance?.board) ?? undefined
+    (configOf(session.roomConfig, printerActivity) && activities.printer.instance?.board) ??
+    undefined
   );
 }
 
@@ -68,5 +69,5 @@ async function setPrinter(
   guard: PrinterGuard | null,
 ): Promise<void> {
   if (guard) await openPrinter(printer, guard);
-  else if (configOf(session.charter, printerActivity)) await printer.set(() => null);
+  else if (configOf(session.roomConfig, printerActivity)) await printer.set(() => null);
 }

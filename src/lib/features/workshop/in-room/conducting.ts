@@ -1,6 +1,6 @@
 /**
  * A facilitator's side of lessons in a room: it gives out the roles, starts the epochs, and runs the conductor. Only
- * one facilitator does so at a time. Another takes over by an order, and the charter decides between two such orders.
+ * one facilitator does so at a time. Another takes over by an order, and the room config decides between two such orders.
  */
 import { itemLesson, withAnswer, withoutAnswer } from '#features/workshop/lessons/agenda-lesson.ts';
 import type { Agenda, AgendaItem } from '#features/workshop/lessons/agenda.ts';
@@ -41,7 +41,7 @@ import { withoutPastScenes } from '#features/workshop/lessons/scenes/past-scenes
 import type { Scene } from '#runtime/hall/scene.ts';
 import { areRolesSecret, publicRun } from '#features/workshop/lessons/roles/secret-roles.ts';
 import { countsOf, unfinishedRecord } from '#features/workshop/lessons/votes/voting.ts';
-import type { Visit } from '#runtime/room/entry/room-entry.ts';
+import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import { chosen, type LessonChoice } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
 import {
   printerBoardOf,
@@ -77,12 +77,12 @@ export interface FacilitatorScreen extends ClusterControls {
   setProblem(problem: string): void;
 }
 
-export class Conducting {
+export class WorkshopController {
   /** Replaced at every change. While this tab conducts, it has the true roles and no cards. */
   workshop: Workshop;
   /** Why the last work failed, as a sentence; empty if it did not. */
   problem = '';
-  readonly #visit: Visit;
+  readonly #visit: RoomHandle;
   readonly #screen: FacilitatorScreen;
   readonly #envelopes: LessonSeals;
   readonly #counter: VoteCounter;
@@ -102,7 +102,7 @@ export class Conducting {
 
   /** The workshop and its ballots are as this tab last knew them: before a reload, or from the conductor */
   constructor(
-    visit: Visit,
+    visit: RoomHandle,
     screen: FacilitatorScreen,
     envelopes: LessonSeals,
     { workshop, counter }: { readonly workshop: Workshop; readonly counter: VoteCounter },
@@ -417,9 +417,9 @@ export class Conducting {
 
   /** Without bots and screens, and without those whose key has not arrived yet. */
   get #people(): readonly Person[] {
-    const { charter, relays, id: own } = this.#visit.session;
+    const { roomConfig, relays, id: own } = this.#visit.session;
     return this.#present
-      .filter(({ id, wantsSeat }) => wantsSeat && !charter?.bots.some((bot) => bot.id === id))
+      .filter(({ id, wantsSeat }) => wantsSeat && !roomConfig?.bots.some((bot) => bot.id === id))
       .filter(({ id }) => id === own || relays.keyOf(id))
       .map(({ id }) => ({ id, isBot: false }));
   }

@@ -13,11 +13,11 @@ import {
 } from '#features/workshop/lessons/commands.ts';
 import type { LessonMessage } from '#features/workshop/lessons/messages.ts';
 import { lessonChannelOf } from '#features/workshop/activity.ts';
-import type { Visit } from '#runtime/room/entry/room-entry.ts';
+import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import { OpenQuestions } from '#runtime/room/questions.ts';
-import type { Conducting } from './conducting.ts';
+import type { WorkshopController } from './conducting.ts';
 import type { LessonSeals } from './envelopes.ts';
-import { Obeying } from './obeying.ts';
+import { LessonCommandHandler } from './obeying.ts';
 
 /** In ms: a desk is repeated this often, and counts as lost after this long. A command waits as long for its answer. */
 const repeatMs = 1_000;
@@ -36,24 +36,25 @@ export class Lead {
   isRemote = $state(false);
   /** Why the last press did nothing. Each press makes a new object. */
   ignored = $state.raw<{ readonly why: string } | null>(null);
-  readonly #visit: Visit;
+  readonly #visit: RoomHandle;
   readonly #envelopes: LessonSeals;
   readonly #changed: () => void;
   readonly #answers: OpenQuestions<number, { readonly refusal: CommandRefusal | null }>;
-  #own: { readonly conducting: Conducting; readonly obeying: Obeying } | null = null;
+  #own: { readonly conducting: WorkshopController; readonly obeying: LessonCommandHandler } | null =
+    null;
   #heardAt = -Infinity;
   #toldAt = -Infinity;
   #lastId: number;
 
   /** @param changed shows a change of the workshop at once */
-  constructor(visit: Visit, envelopes: LessonSeals, changed: () => void) {
+  constructor(visit: RoomHandle, envelopes: LessonSeals, changed: () => void) {
     const { id, options } = visit.session;
     this.#visit = visit;
     this.#envelopes = envelopes;
     this.#changed = changed;
     this.#answers = new OpenQuestions(options.clock);
     this.#lastId = options.clock.wallClock();
-    this.isRemote = options.platform.browserNotes.get(remoteNote) === id;
+    this.isRemote = options.platform.browserStorage.get(remoteNote) === id;
   }
 
   /** The facilitator whose tab has the desk. */
@@ -63,17 +64,17 @@ export class Lead {
   }
 
   /** Only in a facilitator's tab. */
-  get obeying(): Obeying | undefined {
+  get obeying(): LessonCommandHandler | undefined {
     return this.#own?.obeying;
   }
 
   /** A remote takes no seat, no role and no vote. */
   beRemote(isRemote: boolean): void {
     const { session } = this.#visit;
-    const { browserNotes } = session.options.platform;
+    const { browserStorage } = session.options.platform;
     this.isRemote = isRemote;
-    if (isRemote) browserNotes.set(remoteNote, session.id);
-    else browserNotes.drop(remoteNote);
+    if (isRemote) browserStorage.set(remoteNote, session.id);
+    else browserStorage.drop(remoteNote);
     if (isRemote) session.setWantsSeat(false);
   }
 
@@ -90,10 +91,13 @@ export class Lead {
   }
 
   /** @param conducting `null` unless this member is a facilitator */
-  tick(conducting: Conducting | null): void {
+  tick(conducting: WorkshopController | null): void {
     const { id, facilitators, attendance, members, options } = this.#visit.session;
     if (conducting !== (this.#own?.conducting ?? null))
-      this.#own = conducting && { conducting, obeying: new Obeying(this.#visit, conducting) };
+      this.#own = conducting && {
+        conducting,
+        obeying: new LessonCommandHandler(this.#visit, conducting),
+      };
     if (!this.#own) {
       this.desk = null;
       return;

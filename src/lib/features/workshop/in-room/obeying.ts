@@ -22,9 +22,9 @@ import {
 } from '#features/workshop/lessons/pace.ts';
 import { pagesAround, pagesSchema, withPage } from '#features/workshop/lessons/pages.ts';
 import { StepTimes } from '#features/workshop/lessons/step-times.ts';
-import type { Visit } from '#runtime/room/entry/room-entry.ts';
+import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import { publicTitleOf } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
-import { upcoming, type Conducting } from './conducting.ts';
+import { upcoming, type WorkshopController } from './conducting.ts';
 import { setReadyAgenda } from '#features/workshop/ui/lessons/agendas/kept-agendas.ts';
 
 const minuteMs = 60_000;
@@ -36,9 +36,9 @@ interface Hour {
   readonly pages: readonly LessonPage[];
 }
 
-export class Obeying {
-  readonly #visit: Visit;
-  readonly #conducting: Conducting;
+export class LessonCommandHandler {
+  readonly #visit: RoomHandle;
+  readonly #conducting: WorkshopController;
   readonly #times = new StepTimes();
   #hour: Hour = { began: null, pages: [] };
   /** It starts at the time of day, so that no command from before a reload fits. */
@@ -48,7 +48,7 @@ export class Obeying {
   /** The last `playAgain`: how many seconds it should take, and when it began. */
   #replay: { readonly seconds: number; readonly since: number } | null = null;
 
-  constructor(visit: Visit, conducting: Conducting) {
+  constructor(visit: RoomHandle, conducting: WorkshopController) {
     this.#visit = visit;
     this.#commands = visit.session.options.clock.wallClock();
     this.#conducting = conducting;

@@ -1,5 +1,5 @@
 /**
- * One member's side of lessons in a room. The charter names the facilitator who conducts. That tab sends the state of
+ * One member's side of lessons in a room. The room config names the facilitator who conducts. That tab sends the state of
  * the workshop, and every tab reports on its own part. Both are whole states, not changes: so a latecomer, a reload and
  * another conductor need nothing else.
  */
@@ -29,11 +29,11 @@ import { withKnownScenes } from '#features/workshop/lessons/scenes/past-scenes.t
 import { shownVerdict, type PublicView } from '#features/workshop/lessons/public-view.ts';
 import { withNames } from '#features/workshop/lessons/run.ts';
 import { areRolesSecret, withCard } from '#features/workshop/lessons/roles/secret-roles.ts';
-import type { Visit } from '#runtime/room/entry/room-entry.ts';
+import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import type { TimerHandle } from '#runtime/tab/clock.ts';
 import { noteFinished } from '#features/workshop/ui/learn/standing.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
-import { Conducting, type FacilitatorScreen } from './conducting.ts';
+import { WorkshopController, type FacilitatorScreen } from './conducting.ts';
 import { LessonSeals } from './envelopes.ts';
 import { readyAgenda } from '#features/workshop/ui/lessons/agendas/kept-agendas.ts';
 import { Lead } from './lead.svelte.ts';
@@ -90,14 +90,14 @@ export class RoomLessons implements LessonActions {
   /** The finished lessons, with names; up to date only while no lesson runs. */
   past = $state.raw<readonly LessonRecord[]>([]);
   /** `null` unless this member is a facilitator. */
-  conducting = $state.raw<Conducting | null>(null);
+  conducting = $state.raw<WorkshopController | null>(null);
   /** Whether this tab conducts, and the name of the facilitator who does. */
   isConductor = $state(false);
   conductorName = $state('');
   /** All that a facilitator does to the lessons goes through this. */
   readonly lead: Lead;
   readonly nameOf: NameOf;
-  readonly #visit: Visit;
+  readonly #visit: RoomHandle;
   readonly #screen: FacilitatorScreen;
   readonly #replica: LessonReplica;
   readonly #envelopes: LessonSeals;
@@ -115,7 +115,7 @@ export class RoomLessons implements LessonActions {
   /** By member: when it last got the whole workshop as an answer. */
   readonly #answeredAt = new MemberMap<number>();
 
-  constructor(visit: Visit, screen: FacilitatorScreen, nameOf: NameOf) {
+  constructor(visit: RoomHandle, screen: FacilitatorScreen, nameOf: NameOf) {
     const { session } = visit;
     const { seat } = session.options;
     this.#visit = visit;
@@ -135,7 +135,7 @@ export class RoomLessons implements LessonActions {
       desk: () => screen.activities.printer.instance?.desk ?? null,
     });
     const stops = [
-      session.listen(({ type }) => type === 'charter' && this.#tick()),
+      session.listen(({ type }) => type === 'roomConfig' && this.#tick()),
       lessonChannelOf(session).listen((from, message) => this.#onMessage(from, message)),
     ];
     this.isOn = session.conductor !== null;
@@ -251,7 +251,7 @@ export class RoomLessons implements LessonActions {
     this.isOn = conductor !== null;
     this.isConductor = conductor === session.id;
     if (!this.#kept) return;
-    if (session.charter && !session.facilitators.includes(this.#kept.by)) {
+    if (session.roomConfig && !session.facilitators.includes(this.#kept.by)) {
       // A withdrawn deputy may have written anything. None of it stays on a screen, or is conducted further.
       this.#kept = { by: session.founder, workshop: noWorkshop };
       this.conducting?.follow(noWorkshop);
@@ -262,7 +262,7 @@ export class RoomLessons implements LessonActions {
     }
     this.conducting = session.isFacilitator
       ? (this.conducting ??
-        new Conducting(this.#visit, this.#screen, this.#envelopes, {
+        new WorkshopController(this.#visit, this.#screen, this.#envelopes, {
           workshop: this.#kept.workshop,
           counter: this.#votes.counter,
         }))
@@ -301,11 +301,11 @@ export class RoomLessons implements LessonActions {
     this.#participant = null;
     this.#version = 0;
     this.#visit.session.setSecret(false);
-    // A new bot knows no charter yet, and shares the hall of its tab.
+    // A new bot knows no room config yet, and shares the hall of its tab.
     if (this.#visit.session.isFacilitator) this.#visit.hall.show({ lesson: null, summary: null });
   }
 
-  #conduct(conducting: Conducting, ms: number): void {
+  #conduct(conducting: WorkshopController, ms: number): void {
     const { options, id } = this.#visit.session;
     conducting.tick(ms);
     const { workshop, progress } = conducting;
@@ -325,7 +325,7 @@ export class RoomLessons implements LessonActions {
   }
 
   /** After a reload, the keys of the players arrive one by one. */
-  #hasMoreCards(conducting: Conducting): boolean {
+  #hasMoreCards(conducting: WorkshopController): boolean {
     const { run, cards } = this.workshop ?? noWorkshop;
     const areMissing = this.#visit.session.isSecret && cards.length < (run?.cast.length ?? 0);
     return areMissing && conducting.publicWorkshop().cards.length > cards.length;
@@ -386,7 +386,7 @@ export class RoomLessons implements LessonActions {
     this.#participant = new Participant(this.#visit.session.id, this.#replica, lesson, run);
     const memory = v.safeParse(
       v.pipe(v.string(), v.parseJson(), memorySchema),
-      this.#visit.session.options.platform.tabNotes.get(this.#key),
+      this.#visit.session.options.platform.tabStorage.get(this.#key),
     );
     if (memory.success) this.#participant.remember(memory.output);
     return this.#participant;
@@ -414,7 +414,7 @@ export class RoomLessons implements LessonActions {
     if (finished) noteFinished(finished);
     this.view = view;
     if (this.#participant)
-      this.#visit.session.options.platform.tabNotes.set(
+      this.#visit.session.options.platform.tabStorage.set(
         this.#key,
         JSON.stringify(this.#participant.memory),
       );

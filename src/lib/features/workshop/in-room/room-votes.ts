@@ -17,7 +17,7 @@ import {
   type OwnAnswer,
   type PublicView,
 } from '#features/workshop/lessons/public-view.ts';
-import type { Visit } from '#runtime/room/entry/room-entry.ts';
+import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import type { LessonSeals } from './envelopes.ts';
 import { VoteCounter } from './vote-counter.ts';
 
@@ -33,7 +33,7 @@ const noVotes: OwnVotes = { vote: null, score: null };
 export class RoomVotes {
   readonly counter: VoteCounter;
   readonly close: () => void;
-  readonly #visit: Visit;
+  readonly #visit: RoomHandle;
   readonly #envelopes: LessonSeals;
   readonly #key: string;
   readonly #onVote: (from: MemberId, vote: Vote) => void;
@@ -47,7 +47,11 @@ export class RoomVotes {
   #sharedAt = 0;
 
   /** @param onVote called with each vote that reaches this tab while it conducts */
-  constructor(visit: Visit, envelopes: LessonSeals, onVote: (from: MemberId, vote: Vote) => void) {
+  constructor(
+    visit: RoomHandle,
+    envelopes: LessonSeals,
+    onVote: (from: MemberId, vote: Vote) => void,
+  ) {
     const { session, code } = visit;
     this.#visit = visit;
     this.#envelopes = envelopes;
@@ -55,7 +59,7 @@ export class RoomVotes {
     this.#key = `synod-votes/${code}/${session.id}`;
     const noted = v.safeParse(
       v.pipe(v.string(), v.parseJson(), voteSchema),
-      session.options.platform.tabNotes.get(this.#key),
+      session.options.platform.tabStorage.get(this.#key),
     );
     this.#vote = noted.success ? noted.output : null;
     this.counter = new VoteCounter({
@@ -77,7 +81,7 @@ export class RoomVotes {
   answer({ phase, question }: PublicView, answer: number): void {
     if (phase !== 'ask' || !question) return;
     this.#vote = { turn: question.turn, answer };
-    this.#visit.session.options.platform.tabNotes.set(this.#key, JSON.stringify(this.#vote));
+    this.#visit.session.options.platform.tabStorage.set(this.#key, JSON.stringify(this.#vote));
   }
 
   answerIn(view: PublicView): OwnAnswer {

@@ -13,15 +13,15 @@ import {
   type Turns,
 } from '#features/workshop/lessons/roles/turns.ts';
 import { bringAndLink } from '#runtime/room/entry/hall-moves.ts';
-import type { Visit } from '#runtime/room/entry/room-entry.ts';
+import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 
 /** The turns are on this tab's disk, so they outlast a reload. Another facilitator counts its own. */
 export class SeatTurns {
-  readonly #visit: Visit;
+  readonly #visit: RoomHandle;
   /** `null` until it has been read from the disk. */
   #turns: Turns | null = null;
 
-  constructor(visit: Visit) {
+  constructor(visit: RoomHandle) {
     this.#visit = visit;
   }
 

@@ -321,7 +321,7 @@ const { all, facilitators } = senders;
 
 /**
  * `version` names the state of the workshop. The conductor sends that state to whoever reports another version.
- * Versions have no order: the charter says who conducts. A tab looks at its part five times a second.
+ * Versions have no order: the room config says who conducts. A tab looks at its part five times a second.
  */
 export const lessonMessages = [
   {

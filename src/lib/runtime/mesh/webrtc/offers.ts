@@ -2,7 +2,7 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import type { Clock } from '#runtime/tab/clock.ts';
-import { Allowance } from '../allowance.ts';
+import { RateLimiter } from '../rate-limiter.ts';
 import { meshLimits } from '../limits.ts';
 
 const rates = {
@@ -11,7 +11,10 @@ const rates = {
 };
 
 export class Offers {
-  readonly #allowances = { offer: new MemberMap<Allowance>(), signal: new MemberMap<Allowance>() };
+  readonly #allowances = {
+    offer: new MemberMap<RateLimiter>(),
+    signal: new MemberMap<RateLimiter>(),
+  };
 
   constructor(private readonly clock: Clock) {}
 
@@ -28,7 +31,7 @@ export class Offers {
   #allow(what: keyof typeof rates, from: MemberId): boolean {
     const { burst, everyMs } = rates[what];
     // The last one of a burst begins `burst - 1` pauses ahead of the clock.
-    const create = (): Allowance => new Allowance((burst - 1) * everyMs + 1);
+    const create = (): RateLimiter => new RateLimiter((burst - 1) * everyMs + 1);
     return this.#allowances[what].ensure(from, create).trySpend(everyMs, this.clock.now());
   }
 }

@@ -35,7 +35,7 @@ export type DigestQuestion =
       readonly times: number;
     };
 
-interface Inquiry {
+interface LinearizabilityCheck {
   /** Claims to ignore before the next question. */
   readonly pause: number;
   /** Claims since the last question. */
@@ -46,7 +46,12 @@ interface Inquiry {
   suspect: number | null;
 }
 
-const newInquiry = (pause: number): Inquiry => ({ pause, claims: 0, first: null, suspect: null });
+const newLinearizabilityCheck = (pause: number): LinearizabilityCheck => ({
+  pause,
+  claims: 0,
+  first: null,
+  suspect: null,
+});
 
 export class DivergenceDetector {
   /** Slots of this tab's replica, in order. */
@@ -55,7 +60,7 @@ export class DivergenceDetector {
   #last = 0;
   /** By other replica: its first claim about slots that this tab's replica has not executed yet. */
   readonly #waiting = new Map<ReplicaId, ProgressClaim>();
-  readonly #inquiries = new Map<ReplicaId, Inquiry>();
+  readonly #inquiries = new Map<ReplicaId, LinearizabilityCheck>();
   readonly #heard = new Set<ReplicaId>();
   /** Number of questions for votes, by the replica whose claims led to them. */
   readonly #asked = new Map<ReplicaId, number>();
@@ -82,8 +87,8 @@ export class DivergenceDetector {
   /** Handles another replica's claim of how far it is. */
   compare(from: ReplicaId, claim: ProgressClaim): readonly DigestQuestion[] {
     this.#heard.add(from);
-    const inquiry = this.#inquiries.get(from);
-    if (inquiry) inquiry.claims++;
+    const linearizability = this.#inquiries.get(from);
+    if (linearizability) linearizability.claims++;
     if (claim.n <= this.#last) return this.#hold(from, claim);
     if (!this.#waiting.has(from)) this.#waiting.set(from, claim);
     return [];
@@ -106,10 +111,10 @@ export class DivergenceDetector {
 
   /** Handles an answer of `from`. Answers without a question are ignored. */
   answered(from: ReplicaId, slots: readonly ExecutedSlot[]): readonly DigestQuestion[] {
-    const inquiry = this.#inquiries.get(from);
-    const first = inquiry?.first;
-    if (!inquiry || first === null || first === undefined) return [];
-    inquiry.first = null;
+    const linearizability = this.#inquiries.get(from);
+    const first = linearizability?.first;
+    if (!linearizability || first === null || first === undefined) return [];
+    linearizability.first = null;
     const shared = slots
       .filter(({ n }) => n >= first && n < first + slotsPerAnswerMax)
       .sort((a, b) => a.n - b.n)
@@ -122,14 +127,14 @@ export class DivergenceDetector {
       ({ own, theirs }) =>
         own.digest !== null && theirs.digest !== null && own.digest !== theirs.digest,
     );
-    inquiry.suspect = differing?.theirs.n ?? inquiry.suspect;
+    linearizability.suspect = differing?.theirs.n ?? linearizability.suspect;
     const liesBefore =
       lowest !== undefined &&
       lowest !== differing &&
       lowest.own.history !== lowest.theirs.history &&
       this.#own.has(lowest.own.n - 1);
-    if (liesBefore) return this.#ask(from, lowest.own.n - slotsPerAnswerMax, inquiry);
-    const { suspect: slot } = inquiry;
+    if (liesBefore) return this.#ask(from, lowest.own.n - slotsPerAnswerMax, linearizability);
+    const { suspect: slot } = linearizability;
     if (slot === null) return [];
     const times = (this.#asked.get(from) ?? 0) + 1;
     this.#asked.set(from, times);
@@ -143,7 +148,7 @@ export class DivergenceDetector {
     const last = this.#inquiries.get(from);
     if (last && last.claims < last.pause) return [];
     const pause = last ? Math.min(2 * last.pause, claimsMax) : claimsMin;
-    return this.#ask(from, n - slotsPerAnswerMax + 1, newInquiry(pause));
+    return this.#ask(from, n - slotsPerAnswerMax + 1, newLinearizabilityCheck(pause));
   }
 
   #askAll(): DigestQuestion[] {
@@ -154,11 +159,11 @@ export class DivergenceDetector {
   #ask(
     replica: ReplicaId,
     from: number,
-    inquiry: Inquiry = newInquiry(claimsMin),
+    linearizability: LinearizabilityCheck = newLinearizabilityCheck(claimsMin),
   ): DigestQuestion[] {
     const first = Math.max(1, from);
-    inquiry.first = first;
-    this.#inquiries.set(replica, inquiry);
+    linearizability.first = first;
+    this.#inquiries.set(replica, linearizability);
     return [{ about: 'slots', replica, first }];
   }
 }

@@ -60,7 +60,7 @@ export interface EvidenceArchiveOptions {
   /** Of the running epoch. */
   readonly cluster: string;
   readonly rules: Accountability;
-  readonly tellAll: (message: RoomMessage) => void;
+  readonly broadcast: (message: RoomMessage) => void;
   /** The signed statements that this tab's replica has seen; `null` if none runs. */
   readonly testify: () => Promise<Testimony | null>;
   readonly convicted: (evidence: Evidence) => void;
@@ -118,7 +118,7 @@ export class EvidenceArchive {
     const key = `${accused} ${kind}`;
     if (this.#convictions.has(key)) return;
     this.#convictions.set(key, evidence);
-    this.#options.tellAll(this.#evidenceMessage(evidence));
+    this.#options.broadcast(this.#evidenceMessage(evidence));
     this.#options.convicted(evidence);
     void this.#judge();
   }
@@ -138,7 +138,7 @@ export class EvidenceArchive {
   }
 
   /** Two ledgers seem to differ in `slot`: from now on, certificates for it are accepted. */
-  inquire(slot: number): void {
+  startLinearizabilityCheck(slot: number): void {
     if (this.#decisions.has(slot)) return;
     this.#decisions.set(slot, new Map());
   }
@@ -215,7 +215,7 @@ export class EvidenceArchive {
     } as const;
     this.#fork = { what, sides, verdict: nothing };
     this.#decisions.clear();
-    this.#options.tellAll(this.#forkMessage(this.#fork));
+    this.#options.broadcast(this.#forkMessage(this.#fork));
     void this.#judge();
   }
 
@@ -225,7 +225,7 @@ export class EvidenceArchive {
     this.#summoned = true;
     if (this.#sits) return;
     this.#sits = true;
-    const { rules, genesis, testify, tellAll, forked } = this.#options;
+    const { rules, genesis, testify, broadcast, forked } = this.#options;
     while (this.#fork?.verdict.verdict === 'cannot tell' && this.#summoned) {
       this.#summoned = false;
       const { what, sides }: ProvedFork = this.#fork;
@@ -240,7 +240,7 @@ export class EvidenceArchive {
       );
       this.#fork = { what, sides, verdict };
       for (const evidence of verdict.evidence) this.found(evidence);
-      if (verdict.grounds?.length) tellAll(this.#forkMessage(this.#fork));
+      if (verdict.grounds?.length) broadcast(this.#forkMessage(this.#fork));
     }
     this.#sits = false;
     forked(this.#fork);

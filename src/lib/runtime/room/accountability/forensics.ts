@@ -14,8 +14,8 @@ import type { HelloSigner } from '#runtime/mesh/hello.ts';
 import { liesShownMax, type LieShown, type OwnLieReport } from '#runtime/tab/worker-messages.ts';
 import { EarlyMessages } from './early-messages.ts';
 import { EvidenceArchive, sidesPerReplicaMax } from './evidence-archive.ts';
-import type { SignedCharter } from '../charter/charter.ts';
-import type { EpochNews, EpochRun } from '../epoch/epoch-run.ts';
+import type { SignedRoomConfig } from '../config/room-config.ts';
+import type { EpochEvent, EpochRun } from '../epoch/epoch-run.ts';
 import { DivergenceDetector, type DigestQuestion } from './divergence.ts';
 import {
   keepLostDisk,
@@ -30,7 +30,7 @@ import {
   type Declaration,
   type RoomMessage,
 } from '../messages.ts';
-import type { SessionNews } from '../session-events.ts';
+import type { SessionEvent } from '../session-events.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
 import { formats } from '#runtime/version/formats.ts';
 
@@ -49,10 +49,10 @@ const sourceIn = (behaviours: readonly Behaviour[]): string | undefined =>
 export interface ForensicsOptions {
   readonly self: MemberId;
   readonly signer: HelloSigner;
-  readonly platform: Pick<PagePlatform, 'crypto' | 'browserNotes'>;
+  readonly platform: Pick<PagePlatform, 'crypto' | 'browserStorage'>;
   readonly say: (to: MemberId, message: RoomMessage) => void;
-  readonly tellAll: (message: RoomMessage) => void;
-  readonly tell: (news: SessionNews) => void;
+  readonly broadcast: (message: RoomMessage) => void;
+  readonly tell: (news: SessionEvent) => void;
 }
 
 /** One lie of this tab's replica; `number` counts from 1. */
@@ -89,7 +89,7 @@ export class RoomForensics {
     this.lying = [];
     this.ownLie = null;
     this.#ledgers = new DivergenceDetector();
-    const { tellAll, tell } = this.#options;
+    const { broadcast, tell } = this.#options;
     const { accountability: rules } = protocolNamed(run.setting.protocol);
     this.cases =
       rules &&
@@ -97,16 +97,16 @@ export class RoomForensics {
         genesis: run.genesis,
         cluster: run.setting.cluster,
         rules,
-        tellAll: (message) => {
+        broadcast: (message) => {
           run.recordProof(message);
-          tellAll(message);
+          broadcast(message);
         },
         testify: () => run.machine?.testify(null) ?? Promise.resolve(null),
         convicted: (evidence) => tell({ type: 'convicted', evidence }),
         forked: (fork) => tell({ type: 'forked', fork }),
       });
     this.#declare({});
-    for (const lost of keptLostDisks(this.#options.platform.browserNotes)) {
+    for (const lost of keptLostDisks(this.#options.platform.browserStorage)) {
       if (lost.cluster === run.setting.cluster) void this.#onLostDisk(lost);
     }
     for (const { from, message } of this.#early.drain()) void this.receive(from, message);
@@ -114,7 +114,7 @@ export class RoomForensics {
 
   /** Handles what the worker of this tab's replica reports. */
   onReplicaNews(
-    news: Extract<EpochNews, { type: 'evidence' | 'executed' | 'lies' | 'ownLie' | 'lostWrites' }>,
+    news: Extract<EpochEvent, { type: 'evidence' | 'executed' | 'lies' | 'ownLie' | 'lostWrites' }>,
   ): void {
     switch (news.type) {
       case 'evidence':
@@ -192,7 +192,7 @@ export class RoomForensics {
     const { signer, platform } = this.#options;
     if (!this.#run) return;
     const lost = await signDiskLost(this.#run.setting.cluster, signer);
-    keepLostDisk(platform.browserNotes, lost);
+    keepLostDisk(platform.browserStorage, lost);
     await this.#onLostDisk(lost);
   }
 
@@ -251,7 +251,7 @@ export class RoomForensics {
       }
       const { slot, times } = question;
       if (times === doubtfulAfter) this.#options.tell({ type: 'doubt', replica, slot });
-      this.cases.inquire(slot);
+      this.cases.startLinearizabilityCheck(slot);
       say(replica, { type: 'certificateWanted', cluster, slot });
       void this.#show(slot, (answer) => void this.receive(self, answer));
     }
@@ -266,16 +266,16 @@ export class RoomForensics {
   }
 
   /** A transcript of the epoch: lines of JSON for `npm run synod -- verify`. `null` in protocols without signed statements. */
-  async transcript(signed: SignedCharter): Promise<string | null> {
+  async transcript(signed: SignedRoomConfig): Promise<string | null> {
     const run = this.#run;
     const { cases } = this;
-    const { charter } = signed;
-    if (!run || !cases || !charter.genesis) return null;
+    const { roomConfig } = signed;
+    if (!run || !cases || !roomConfig.genesis) return null;
     const testimony = (await run.machine?.testify(null)) ?? null;
     const { self: replica } = this.#options;
     const own = (testimony?.certificates ?? []).map((votes) => ({ replica, votes }));
     const lines = transcriptLines({
-      genesis: { version: formats.transcript.version, ...charter.genesis },
+      genesis: { version: formats.transcript.version, ...roomConfig.genesis },
       statements: [...(testimony?.statements ?? []), ...cases.grounds],
       certificates: [...own, ...(cases.fork?.sides ?? [])],
       evidence: cases.convictions,
@@ -295,11 +295,11 @@ export class RoomForensics {
   }
 
   #declare(change: Partial<Declaration>): void {
-    const { self, tellAll } = this.#options;
+    const { self, broadcast } = this.#options;
     const run = this.#run;
     if (!run) return;
     this.#note(self, change);
-    if (run.seated) tellAll(this.#ownDeclaration(run));
+    if (run.seated) broadcast(this.#ownDeclaration(run));
   }
 
   #ownDeclaration({ setting: { cluster } }: EpochRun): RoomMessage {
@@ -318,7 +318,7 @@ export class RoomForensics {
     if (!isOurs || !isMember || this.declarationOf(from).lostDisk) return null;
     this.#lostDisks = [...this.#lostDisks, lost];
     this.#note(from, { lostDisk: true });
-    this.#options.tellAll(lost);
+    this.#options.broadcast(lost);
     return null;
   }
 

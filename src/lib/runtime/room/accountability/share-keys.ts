@@ -39,7 +39,7 @@ export async function createShareKey(
   return { ...made, signature };
 }
 
-/** Keys found valid, as text with their proofs: each new charter contains the same genesis again. */
+/** Keys found valid, as text with their proofs: each new room config contains the same genesis again. */
 const good = new Set<string>();
 const goodMax = 256;
 

@@ -18,8 +18,8 @@ import {
   withGuestsAdmitted,
   withHall,
   withRemoved,
-} from '../charter/door.ts';
-import type { Facilitator } from '../charter/facilitator.ts';
+} from '../config/door.ts';
+import type { Facilitator } from '../config/facilitator.ts';
 import type { RoomSession } from '../session.ts';
 import { GuestList, type ListedGuest } from './guest-list.ts';
 import type { SignalingClient, SignalingEvent } from './signaling-client.ts';
@@ -69,7 +69,7 @@ export class DoorKeeper {
   async begin(): Promise<void> {
     this.#line.on((event) => this.#hear(event));
     this.#session.listen((news) => {
-      if (news.type === 'charter') this.#carry();
+      if (news.type === 'roomConfig') this.#carry();
       if (news.type === 'link' && news.status.state === 'up') this.#list.update();
     });
     await this.#list.load();
@@ -128,10 +128,10 @@ export class DoorKeeper {
 
   /** Opens the hall. Whoever has a place in this epoch, the next or a group stays a member; the others go there. */
   openHall(): Promise<void> {
-    const { run, charter } = this.#session;
-    const bots = new Set(charter?.bots.map(({ id }) => id));
-    const drawn = charter?.split?.groups.flatMap(({ members }) => members.map(({ id }) => id));
-    const planned = charter?.next?.draft.roster.map(({ id }) => id) ?? [];
+    const { run, roomConfig } = this.#session;
+    const bots = new Set(roomConfig?.bots.map(({ id }) => id));
+    const drawn = roomConfig?.split?.groups.flatMap(({ members }) => members.map(({ id }) => id));
+    const planned = roomConfig?.next?.draft.roster.map(({ id }) => id) ?? [];
     const seats = [...(run?.membership.members ?? []), ...planned];
     const seated = (drawn ?? seats).filter((id) => !bots.has(id));
     return this.#change((door) => (door.hall ? door : withHall(door, seated)));

@@ -72,7 +72,7 @@ export class GuestList {
 
   #merged(): readonly ListedGuest[] {
     const session = this.#session;
-    const bots = new Set(session.charter?.bots.map(({ id }) => id));
+    const bots = new Set(session.roomConfig?.bots.map(({ id }) => id));
     const guests = new Map(this.#guests.map((guest) => [guest.id, guest]));
     for (const { id, name } of session.members.all()) {
       const before = guests.get(id);

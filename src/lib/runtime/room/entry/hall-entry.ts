@@ -16,7 +16,7 @@ import { repeat } from '#runtime/tab/clock.ts';
 const lookMs = 2_000;
 
 /** A guest's stay in the hall of a room. */
-export interface HallVisit<View extends HallContent> {
+export interface HallHandle<View extends HallContent> {
   readonly code: string;
   readonly founder: MemberId;
   /** Its times are those of the page's clock. */
@@ -27,7 +27,7 @@ export interface HallVisit<View extends HallContent> {
 export type EntryEvent<View extends HallContent> =
   | EnterNews
   /** This tab is a guest in the hall. Sent once for each stay there. */
-  | { readonly type: 'inHall'; readonly visit: HallVisit<View> };
+  | { readonly type: 'inHall'; readonly visit: HallHandle<View> };
 
 export interface HallEntryOptions<View extends HallContent> extends Omit<
   EnterOptions,

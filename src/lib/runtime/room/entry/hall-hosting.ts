@@ -3,12 +3,12 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { HallHost } from '#runtime/hall/host.ts';
 import type { HallLine } from '#runtime/hall/line.ts';
 import type { HallPut } from '#runtime/hall/messages.ts';
-import type { Facilitator } from '../charter/facilitator.ts';
+import type { Facilitator } from '../config/facilitator.ts';
 import { fingerprintOf, hide } from '../moderation/orders.ts';
 import type { RoomSession } from '../session.ts';
-import type { Visit } from './room-entry.ts';
+import type { RoomHandle } from './room-entry.ts';
 
-/** The newest texts of removed guests that one order hides. More would push older orders out of the charter. */
+/** The newest texts of removed guests that one order hides. More would push older orders out of the room config. */
 const hiddenAtOnceMax = 128;
 
 /** A hall that was just closed has guests until the server has the order. That takes less than this, in ms. */
@@ -40,7 +40,7 @@ export function hallOf(session: RoomSession, facilitator: Facilitator, line: Hal
   session.listen((news) => {
     if (news.type === 'settled') hall.settle(news.id, news);
     if (news.type === 'epoch') hall.endEpoch();
-    if (news.type !== 'charter' || !news.orderBefore || !session.isFacilitator) return;
+    if (news.type !== 'roomConfig' || !news.orderBefore || !session.isFacilitator) return;
     const before = new Set(news.orderBefore.door.removed);
     const removed = news.order.door.removed.filter((id) => !before.has(id));
     const texts = moderation.writers.passedOnOnlyFor(session.id, removed, moderation.rules.removed);
@@ -70,7 +70,7 @@ export function keepHallDoor({
   session,
   hall,
   door,
-}: Pick<Visit, 'session' | 'hall' | 'door'>): void {
+}: Pick<RoomHandle, 'session' | 'hall' | 'door'>): void {
   const { clock } = session.options;
   const isOverflowing = (): boolean => hall.isHost && !session.door.hall;
   let isDue = false;
@@ -82,7 +82,7 @@ export function keepHallDoor({
       if (isOverflowing()) void door.openHall();
     }, overflowMs);
   };
-  session.listen(({ type }) => type === 'charter' && openSoon());
+  session.listen(({ type }) => type === 'roomConfig' && openSoon());
   hall.listen((news) => {
     if (news.type === 'changed') openSoon();
     const pairing = session.pairing.state;

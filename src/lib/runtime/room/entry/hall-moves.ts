@@ -2,18 +2,18 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { RoomSession } from '../session.ts';
 import { hasLinked } from './guest-list.ts';
-import type { Visit } from './room-entry.ts';
+import type { RoomHandle } from './room-entry.ts';
 
 /** Time for a phone on a busy Wi-Fi to load the code of members and to make a link, in ms. */
 export const arrivalMsMax = 20_000;
 
 /** Whether `id` is here as a member, and hears this tab. */
 export function hasArrived(session: RoomSession, id: MemberId): boolean {
-  const { members, charter, mesh } = session;
+  const { members, roomConfig, mesh } = session;
   if (id === session.id) return true;
   if (!members.get(id)?.present || !hasLinked(session, id)) return false;
   const isLinked = mesh.links().some(({ peer, state }) => peer === id && state === 'up');
-  return isLinked || (charter?.relayed ?? false);
+  return isLinked || (roomConfig?.relayed ?? false);
 }
 
 /**
@@ -21,7 +21,7 @@ export function hasArrived(session: RoomSession, id: MemberId): boolean {
  * {@link arrivalMsMax}. The others stay members, and may still come.
  */
 export async function bringAndLink(
-  { session, door }: Pick<Visit, 'session' | 'door'>,
+  { session, door }: Pick<RoomHandle, 'session' | 'door'>,
   ids: readonly MemberId[],
 ): Promise<readonly MemberId[]> {
   await door.bringIn(ids);

@@ -18,8 +18,8 @@ import { Bots } from '../seats/bots.ts';
 import { DoorKeeper } from './door-keeper.ts';
 import { hallOf, keepHallDoor } from './hall-hosting.ts';
 import { roomRecordOf, keepRoomRecord, type RoomRecord } from './room-record.ts';
-import type { Adopted } from '../charter/charter-keeper.ts';
-import { Facilitator } from '../charter/facilitator.ts';
+import type { Adopted } from '../config/config-store.ts';
+import { Facilitator } from '../config/facilitator.ts';
 import type { Rendezvous } from './rendezvous.ts';
 import { openMember } from '../member.ts';
 import type { TabPace } from '../messages.ts';
@@ -29,7 +29,7 @@ import type { SessionOptions } from '../session-options.ts';
 import { SignalingClient, type SignalingState } from './signaling-client.ts';
 import { runnerOf, type GroupPlace } from '../epoch/split.ts';
 import { connectorFor, type Connector } from './connector.ts';
-import type { Farewell } from '#runtime/mesh/farewells.ts';
+import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
 import { SerialQueue } from '#runtime/tab/serial.ts';
 
 /** On an unstable network all links are replaced at most this often, in ms: each is an RTCPeerConnection. */
@@ -57,7 +57,7 @@ export interface EnterOptions extends Pick<SessionOptions, 'platform' | 'activit
 
 export type EnterNews =
   /** The session runs. Sent once; the state of signaling may still change later. */
-  | { readonly type: 'inside'; readonly visit: Visit }
+  | { readonly type: 'inside'; readonly visit: RoomHandle }
   /** The room of `founder` has this tab on its other side. Nothing more comes from this one. */
   | { readonly type: 'moved'; readonly to: 'hall' | 'members'; readonly founder: MemberId }
   | { readonly type: 'signaling'; readonly state: SignalingState }
@@ -69,7 +69,7 @@ export type EnterNews =
   | { readonly type: 'slept'; readonly ms: number };
 
 /** A member's session in a room, with all that belongs to it. */
-export interface Visit {
+export interface RoomHandle {
   readonly code: string;
   readonly session: RoomSession;
   readonly facilitator: Facilitator;
@@ -81,10 +81,10 @@ export interface Visit {
   /** The group that this room belongs to; `null` for any other room. */
   readonly group: GroupPlace | null;
   /** For a visit in the room of a group: the visit in the big room, which goes on. Otherwise `null`. */
-  readonly home: Visit | null;
+  readonly home: RoomHandle | null;
   /** The bots of this tab. */
   readonly bots: Bots;
-  leave(reason: Farewell): void;
+  leave(reason: CloseReason): void;
 }
 
 /** Keeps this tab in a room, until it leaves or closes. */
@@ -100,7 +100,7 @@ export class RoomEntry {
   /** The first `joined` waits for the disk. Whoever arrives meanwhile must not be overwritten by its list. */
   readonly #arrivals = new SerialQueue();
   #mesh: Mesh | null = null;
-  #visit: Visit | null = null;
+  #visit: RoomHandle | null = null;
   /** The names of the members who are connected to the signaling server, this one included. */
   readonly #present = new Map<MemberId, string>();
   /** The members who keep links with everybody; `null`: everybody does. */
@@ -238,7 +238,7 @@ export class RoomEntry {
   }
 
   /** Leaves the room, or gives up entering it. `bots`: what happens to the seats of this tab's bots. */
-  leave(reason: Farewell, bots: 'kept' | 'forgotten' = 'kept'): void {
+  leave(reason: CloseReason, bots: 'kept' | 'forgotten' = 'kept'): void {
     this.#hasLeft = true;
     this.#bots.leave(reason, bots);
     this.#visit?.session.leave(reason);
@@ -264,7 +264,7 @@ export class RoomEntry {
         if (!isMemberId(founder)) return;
         if (!this.#connector.mayBeFounder(founder, code)) return this.#distrust();
         if (!this.#visit) await this.#goInside(code, founder, this.#options.wantsSeat);
-        if (event.delegation) void this.#visit?.session.keeper.hearOf(event.delegation);
+        if (event.delegation) void this.#visit?.session.configStore.hearOf(event.delegation);
         // Those who went while this tab had no server.
         const gone = [...this.#present.keys()].filter(
           (id) => !members.some((one) => one.id === id),
@@ -302,7 +302,7 @@ export class RoomEntry {
 
   /** The server keeps this member out. That counts only with a signed order that is no older than this tab's. */
   async #keptOut(order: SignedOrder): Promise<void> {
-    if (!(await this.#visit?.session.keeper.believes(order))) return;
+    if (!(await this.#visit?.session.configStore.believes(order))) return;
     const type = admissionOf(order, this.#options.seat.id);
     if (type === 'removed' || type === 'locked') this.#tell({ type });
   }
@@ -321,7 +321,7 @@ export class RoomEntry {
   /** The server has shown the order, which none of this member's links may have brought. */
   async #sentToHall(order: SignedOrder): Promise<void> {
     if (!isInHall(order, this.#options.seat.id)) return;
-    if (!(await this.#visit?.session.keeper.believes(order))) return;
+    if (!(await this.#visit?.session.configStore.believes(order))) return;
     if (this.#hallOf) this.#tell({ type: 'moved', to: 'hall', founder: this.#hallOf });
   }
 
@@ -390,7 +390,7 @@ export class RoomEntry {
     const facilitator = new Facilitator(session, (runner) => this.#connector.codeFor(runner));
     const hall = hallOf(session, facilitator, this.#signaling);
     const door = new DoorKeeper(session, facilitator, this.#signaling, hall);
-    const visit: Visit = {
+    const visit: RoomHandle = {
       code,
       session,
       facilitator,
@@ -404,7 +404,7 @@ export class RoomEntry {
     };
     this.#visit = visit;
     session.listen((news) => {
-      if (news.type === 'charter') this.#onOrder(news);
+      if (news.type === 'roomConfig') this.#onOrder(news);
       if (news.type === 'link' && news.status.state === 'up') this.#noteLinked(news.status.peer);
       // Later, because the session is in the middle of a step.
       if (this.#hallOf) this.#clock.setTimeout(() => this.#followIntoHall(), 0);

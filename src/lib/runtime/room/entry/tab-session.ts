@@ -4,11 +4,11 @@
  */
 import type { Json } from '#protocols/shared/contract/replica.ts';
 import { setSeatOfTab } from '#runtime/tab/storage/seat-index.ts';
-import { RoomEntry, type EnterNews, type EnterOptions, type Visit } from './room-entry.ts';
+import { RoomEntry, type EnterNews, type EnterOptions, type RoomHandle } from './room-entry.ts';
 import type { Seat } from '../seats/seats.ts';
 import type { SignalingState } from './signaling-client.ts';
 import { placeInSplit, type GroupPlace } from '../epoch/split.ts';
-import type { Farewell } from '#runtime/mesh/farewells.ts';
+import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
 
 export type TabSessionOptions = Omit<EnterOptions, 'code' | 'group'>;
 
@@ -24,13 +24,13 @@ export class TabSession {
   /** `inside` is sent again whenever another room is to be shown. */
   readonly #tell: (news: EnterNews) => void;
   readonly #home: RoomEntry;
-  #visit: Visit | null = null;
+  #visit: RoomHandle | null = null;
   #signaling: SignalingState = { state: 'closed' };
   #chosen: string | null = null;
   /** The code of a group whose runner keeps this member out. That gives the runner no right in the big room. */
   #removedFrom: string | null = null;
   #group: { readonly code: string; readonly entrance: RoomEntry } | null = null;
-  #shown: Visit | null = null;
+  #shown: RoomHandle | null = null;
   /** The group and the orders that were passed on to it last. */
   #passedOn = '';
   #left = false;
@@ -52,7 +52,7 @@ export class TabSession {
   /** Joins the group with this code, for somebody who was not in the draw; `false` if there is none. */
   async choose(code: string): Promise<boolean> {
     const session = this.#visit?.session;
-    const groups = session?.charter?.split?.groups ?? [];
+    const groups = session?.roomConfig?.split?.groups ?? [];
     if (session?.isFacilitator || !groups.some((group) => group.code === code)) return false;
     await chooseGroup(this.#options.seat, code);
     this.#chosen = code;
@@ -81,7 +81,7 @@ export class TabSession {
   }
 
   /** Leaves every room, or gives up entering one. */
-  leave(reason: Farewell): void {
+  leave(reason: CloseReason): void {
     if (this.#left) return;
     this.#left = true;
     for (const entrance of this.#entrances()) entrance.leave(reason);
@@ -96,7 +96,7 @@ export class TabSession {
       case 'inside':
         this.#visit = news.visit;
         news.visit.session.listen((heard) => {
-          if (heard.type !== 'charter') return;
+          if (heard.type !== 'roomConfig') return;
           this.#follow();
           if (this.#group && this.#shown?.code === this.#group.code) this.#passOn(this.#shown);
         });
@@ -110,13 +110,13 @@ export class TabSession {
     }
   }
 
-  /** Goes to the room that the charter of the big room names. */
+  /** Goes to the room that the room config of the big room names. */
   #follow(): void {
     const visit = this.#visit;
     if (!visit || this.#left) return;
     const { session } = visit;
     const who = { home: visit.code, member: session.id, chosen: this.#chosen };
-    const split = session.charter?.split;
+    const split = session.roomConfig?.split;
     const drawn = split && !session.isFacilitator ? placeInSplit(split, who) : null;
     const place = drawn?.group.code === this.#removedFrom ? null : drawn;
     if (place?.group.code !== this.#group?.code) {
@@ -150,7 +150,7 @@ export class TabSession {
     this.#follow();
   }
 
-  #onGroup(visit: Visit, { group }: GroupPlace): void {
+  #onGroup(visit: RoomHandle, { group }: GroupPlace): void {
     const { session } = visit;
     if (this.#visit) session.moderation.follow(this.#visit.session.moderation);
     for (const { id, name } of group.members) {
@@ -161,12 +161,12 @@ export class TabSession {
   }
 
   /** A screen that watches a group is not in the big room. So the group's first member repeats its moderation. */
-  #passOn(group: Visit): void {
+  #passOn(group: RoomHandle): void {
     const home = this.#visit?.session;
-    if (!home?.charter || !group.session.isFacilitator) return;
-    if (!group.session.charter?.home)
+    if (!home?.roomConfig || !group.session.isFacilitator) return;
+    if (!group.session.roomConfig?.home)
       void group.facilitator.setHome({ code: home.options.code, founder: home.founder });
-    const { moderation } = home.charter;
+    const { moderation } = home.roomConfig;
     const text = JSON.stringify([group.code, moderation]);
     if (text !== this.#passedOn) void group.facilitator.moderate(() => moderation);
     this.#passedOn = text;
@@ -176,7 +176,7 @@ export class TabSession {
     }
   }
 
-  #show(visit: Visit): void {
+  #show(visit: RoomHandle): void {
     this.#shown = visit;
     this.#tell({ type: 'inside', visit });
   }

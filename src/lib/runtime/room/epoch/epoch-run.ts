@@ -35,7 +35,7 @@ import { ownReplica, witnessesAmong, type Witness } from '../witnesses.ts';
 import type { MemberPlatform } from '#runtime/platform/platform.ts';
 
 /** What the workers of an epoch tell, unchanged; and that a lying disk has lost writes. */
-export type EpochNews = MachineNews | ClientNews | { readonly type: 'lostWrites' };
+export type EpochEvent = MachineNews | ClientNews | { readonly type: 'lostWrites' };
 
 /** After this long, in ms, the person learns why the replica does not start. It still starts if the state comes. */
 const stateMsMax = 30_000;
@@ -66,7 +66,7 @@ export class EpochRun {
   readonly #seat: Seat;
   readonly #lives: Lives;
   readonly #files: EpochParts['files'];
-  readonly #tell: (news: EpochNews) => void;
+  readonly #tell: (news: EpochEvent) => void;
   readonly #client: ClientMachine;
   readonly #wantsSeat: boolean;
   #base: ServiceSnapshot | null = null;
@@ -79,7 +79,7 @@ export class EpochRun {
     genesis: Genesis,
     seat: Seat,
     { presence: { wantsSeat }, recordings, files, options: { platform } }: EpochParts,
-    tell: (news: EpochNews) => void,
+    tell: (news: EpochEvent) => void,
   ) {
     this.genesis = genesis;
     this.setting = settingOf(genesis);

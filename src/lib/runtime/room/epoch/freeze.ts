@@ -3,7 +3,7 @@
  * only while a facilitator is here who could end it.
  */
 import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
-import { freezeMsMax, type Charter } from '../charter/charter.ts';
+import { freezeMsMax, type RoomConfig } from '../config/room-config.ts';
 
 export class Freeze {
   readonly #clock: Clock;
@@ -36,8 +36,8 @@ export class Freeze {
     return this.#isSuspended ? null : this.#until;
   }
 
-  /** Follows the newest charter. Orders about other things do not prolong a freeze. */
-  order({ frozen: since, byHand }: Pick<Charter, 'frozen' | 'byHand'>): void {
+  /** Follows the newest room config. Orders about other things do not prolong a freeze. */
+  order({ frozen: since, byHand }: Pick<RoomConfig, 'frozen' | 'byHand'>): void {
     this.#byHand = byHand;
     if (since === this.#ordered) return;
     this.#ordered = since;

@@ -1,5 +1,5 @@
 /**
- * The split of a big room into groups, as part of its charter. A facilitator signs it like every order, so no other
+ * The split of a big room into groups, as part of its room config. A facilitator signs it like every order, so no other
  * member can send people away. Every seat stores it, so people find their group after a reload or an absence.
  *
  * A group is an ordinary room on the same signaling server. The signed split delegates it to the group's first member:

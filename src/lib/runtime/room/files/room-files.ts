@@ -14,7 +14,7 @@ export interface RoomFilesOptions extends SeatFileOptions {
   /** The running epoch; `null` in the lobby. */
   readonly run: () => Pick<EpochRun, 'setting' | 'machine' | 'restart'> | null;
   readonly facilitators: () => readonly MemberId[];
-  readonly tellAll: (message: FileMessage) => void;
+  readonly broadcast: (message: FileMessage) => void;
   readonly changed: () => void;
 }
 
@@ -123,7 +123,7 @@ export class RoomFiles {
   }
 
   #say(message: FileMessage): void {
-    this.#options.tellAll(message);
+    this.#options.broadcast(message);
     this.onMessage(this.#options.self, message);
   }
 

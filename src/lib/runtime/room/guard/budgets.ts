@@ -5,7 +5,7 @@
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { misfitError } from '#runtime/host/wire.ts';
-import { Allowance } from '#runtime/mesh/allowance.ts';
+import { RateLimiter } from '#runtime/mesh/rate-limiter.ts';
 import { meshLimits } from '#runtime/mesh/limits.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import type { Clock } from '#runtime/tab/clock.ts';
@@ -43,7 +43,7 @@ const muteMsMax = 16 * muteMs;
 export const mutedWords = 'too many messages came over the link, so it stays closed for a while';
 
 interface Account {
-  readonly budget: Allowance;
+  readonly budget: RateLimiter;
   /**
    * After a stall of the link or of this page, everything that waited comes at once. So each row may exceed its rate by
    * the time for which the peer was silent: `silentMs` in all, of which it has used `excusedMs`.
@@ -126,7 +126,7 @@ export class MemberBudgets {
 
   #accountOf(member: MemberId): Account {
     return this.#accounts.ensure(member, () => ({
-      budget: new Allowance(budgetMs),
+      budget: new RateLimiter(budgetMs),
       silentMs: 0,
       excusedMs: {},
       heardAt: this.#options.clock.now(),

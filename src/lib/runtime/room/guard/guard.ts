@@ -4,13 +4,13 @@
  * A message without a row, one that is too large, and an answer without a question are refused. Any other message that
  * may not pass yet waits unopened, in a queue for its sender and row:
  *
- * - Its sender has no right to it. The charter that gives the role may be on its way, so it waits for a while.
+ * - Its sender has no right to it. The room config that gives the role may be on its way, so it waits for a while.
  * - It is above the rate. Honest bursts are only delayed. A full queue drops its oldest message, never the newest.
  * - The worker that it is for has not read the earlier ones.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { plainBytesOf } from '#runtime/host/packing.ts';
-import { Allowance } from '#runtime/mesh/allowance.ts';
+import { RateLimiter } from '#runtime/mesh/rate-limiter.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import type { Section } from '#runtime/mesh/transport.ts';
 import type { Clock } from '#runtime/tab/clock.ts';
@@ -79,7 +79,7 @@ interface Lane {
   readonly type: MessageType;
   readonly rule: MessageRule;
   readonly way: 'link' | 'relay';
-  readonly allowance: Allowance;
+  readonly allowance: RateLimiter;
   /** Oldest first. `queuedMs` and `queuedBytes` are their sums. */
   readonly queue: Waiting[];
   queuedMs: number;
@@ -291,7 +291,7 @@ export class Guard {
       type,
       rule: this.table.ruleOf(type),
       way,
-      allowance: new Allowance(burstMs),
+      allowance: new RateLimiter(burstMs),
       queue: [],
       queuedMs: 0,
       queuedBytes: 0,

@@ -25,7 +25,7 @@ export type OverspentReport = v.InferOutput<typeof overspentSchema>;
 export interface OverspendersOptions {
   readonly self: MemberId;
   readonly clock: Clock;
-  readonly tellAll: (report: OverspentReport) => void;
+  readonly broadcast: (report: OverspentReport) => void;
   readonly changed: () => void;
 }
 
@@ -68,12 +68,12 @@ export class Overspenders {
   #tellSoon(): void {
     if (this.#isDue) return;
     this.#isDue = true;
-    const { self, clock, tellAll } = this.#options;
+    const { self, clock, broadcast } = this.#options;
     clock.setTimeout(() => {
       this.#isDue = false;
       const report = this.#report();
       this.onReport(self, report);
-      tellAll(report);
+      broadcast(report);
     }, tellMs);
   }
 

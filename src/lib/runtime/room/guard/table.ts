@@ -16,7 +16,7 @@ import { replyEnvelopeSchema, requestEnvelopeSchema } from '#runtime/host/wire.t
 import { meshLimits } from '#runtime/mesh/limits.ts';
 import { typeOf, type Activity, type MessageSchema } from '../activity.ts';
 import {
-  charterMessageSchemaOf,
+  roomConfigMessageSchemaOf,
   machineReportSchema,
   roomMessageSchema,
   storeReportSchema,
@@ -33,7 +33,7 @@ const frameKB = meshLimits.frameBytesMax / 1_000;
 /** Sections of kind `room`. */
 export const roomRows: Readonly<Record<RoomMessage['type'], MessageRule>> = {
   // The room and its people. A tab describes itself at most twice a second, and its device every two seconds.
-  charter: { from: all, kB: 256, rate: [20, 1_000], travels: 'onward' },
+  roomConfig: { from: all, kB: 256, rate: [20, 1_000], travels: 'onward' },
   member: { from: all, kB: 12, rate: [8, 50], travels: 'newest' },
   pairRequest: { from: all, kB: 0.1, rate: [4, 1], travels: 'to one' },
   // The founder answers each request, so this rate is twice that one.
@@ -175,7 +175,7 @@ export class MessageTable {
 
   /** Throws if two messages have the same type. */
   constructor(activities: readonly Activity[]) {
-    for (const schema of [charterMessageSchemaOf(activities), ...roomMessageSchema.options]) {
+    for (const schema of [roomConfigMessageSchemaOf(activities), ...roomMessageSchema.options]) {
       this.#roomSchemas.set(typeOf(schema), schema);
     }
     for (const { schema, rule } of activities.flatMap(({ messages }) => messages)) {

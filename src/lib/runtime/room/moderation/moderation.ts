@@ -1,7 +1,7 @@
 /** What the screens of one member may show of other people: their names, and the keys and values that they wrote. */
 import * as v from 'valibot';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { botNameSchema, type Charter } from '../charter/charter.ts';
+import { botNameSchema, type RoomConfig } from '../config/room-config.ts';
 import type { Members } from '../members.ts';
 import { type NameRecord, nameTable, unknownName } from './name-table.ts';
 import { noModeration, type ModerationOrders } from './orders.ts';
@@ -11,7 +11,7 @@ import { Writers } from './writers.ts';
 
 /** What moderation reads of a session. */
 export interface Moderated {
-  readonly charter: Charter | null;
+  readonly roomConfig: RoomConfig | null;
   readonly door: { readonly removed: readonly MemberId[] };
   readonly members: Members;
 }
@@ -30,7 +30,7 @@ export class Moderation {
   };
   /** Its own room last. */
   #rooms: readonly Moderated[];
-  /** Every bot that a charter named: the past still shows those that are gone. */
+  /** Every bot that a room config named: the past still shows those that are gone. */
   readonly #bots = new Map<MemberId, NameRecord>();
   /** What `#rules` and `#names` were made from. */
   #sources: readonly unknown[] = [];
@@ -75,7 +75,7 @@ export class Moderation {
     if (!this.#returners) {
       const replaced = new Set(given.map(({ was }) => was));
       const givenTo = new Map(given.map(({ id, name }) => [id, name]));
-      const people = this.#typed(this.#rooms.flatMap(({ charter }) => charter ?? []))
+      const people = this.#typed(this.#rooms.flatMap(({ roomConfig }) => roomConfig ?? []))
         .filter(({ id, name }) => name !== '' && !this.#bots.has(id))
         .filter(({ id }) => !removed.has(id) && !replaced.has(id))
         .map((person) => ({ ...person, name: givenTo.get(person.id) ?? person.name }));
@@ -92,8 +92,8 @@ export class Moderation {
   }
 
   #update(): void {
-    const sources = this.#rooms.flatMap(({ charter, door, members }) => [
-      charter,
+    const sources = this.#rooms.flatMap(({ roomConfig, door, members }) => [
+      roomConfig,
       door,
       members.version,
     ]);
@@ -105,19 +105,19 @@ export class Moderation {
     this.#sources = sources;
     this.#returners = null;
     this.#hallGuests = this.hall.named;
-    const charters = this.#rooms.flatMap(({ charter }) => charter ?? []);
+    const roomConfigs = this.#rooms.flatMap(({ roomConfig }) => roomConfig ?? []);
     // A bot that was removed keeps its seat, and its name in the roster, until the next epoch.
-    const seats = charters.flatMap(({ genesis }) => genesis?.genesis.roster ?? []);
+    const seats = roomConfigs.flatMap(({ genesis }) => genesis?.genesis.roster ?? []);
     const seatedBots = seats.filter(
       ({ id, name }) => v.is(botNameSchema, name) && !this.#isPerson(id),
     );
-    for (const bot of [...seatedBots, ...charters.flatMap(({ bots }) => bots)])
+    for (const bot of [...seatedBots, ...roomConfigs.flatMap(({ bots }) => bots)])
       this.#bots.set(bot.id, bot);
-    this.#applyOrders(charters);
+    this.#applyOrders(roomConfigs);
     this.#names = nameTable({
       ...this.#rules,
       bots: [...this.#bots.values()],
-      typed: this.#typed(charters),
+      typed: this.#typed(roomConfigs),
     });
   }
 
@@ -129,8 +129,8 @@ export class Moderation {
     });
   }
 
-  #applyOrders(charters: readonly Charter[]): void {
-    const all = charters.map(({ moderation }) => moderation);
+  #applyOrders(roomConfigs: readonly RoomConfig[]): void {
+    const all = roomConfigs.map(({ moderation }) => moderation);
     const removed = this.#rooms.flatMap(({ door }) => door.removed);
     const text = JSON.stringify([all, removed]);
     if (text === this.#rulesText) return;
@@ -148,9 +148,11 @@ export class Moderation {
   }
 
   /** Seats first, so that nobody takes the name of a seat. The roster also names seats that left before this tab came. */
-  #typed(charters: readonly Charter[]): readonly (NameRecord & { readonly present: boolean })[] {
+  #typed(
+    roomConfigs: readonly RoomConfig[],
+  ): readonly (NameRecord & { readonly present: boolean })[] {
     // The people of a group have no link with those who come later, or with the other groups.
-    const roster = charters.flatMap(({ genesis, split }) => [
+    const roster = roomConfigs.flatMap(({ genesis, split }) => [
       ...(split?.groups.flatMap(({ members }) => members) ?? []),
       ...(genesis?.genesis.roster ?? []),
     ]);

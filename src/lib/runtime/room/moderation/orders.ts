@@ -1,4 +1,4 @@
-/** What the facilitator has ordered about names and values. It is part of the charter, and has no text of a guest. */
+/** What the facilitator has ordered about names and values. It is part of the room config, and has no text of a guest. */
 import * as v from 'valibot';
 import { replicaIdSchema } from '#protocols/shared/contract/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
@@ -6,7 +6,7 @@ import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import { nameSchema } from '#signaling/rules/names.ts';
 import { startOf } from './writers.ts';
 
-/** Entries of each list. New keys and values cost a guest nothing, and a charter must stay small. */
+/** Entries of each list. New keys and values cost a guest nothing, and a room config must stay small. */
 export const moderatedMax = 256;
 
 const fingerprintDigits = 16;
@@ -33,7 +33,7 @@ export type ModerationOrders = v.InferOutput<typeof moderationSchema>;
 
 export const noModeration: ModerationOrders = { given: [], drawn: null, hidden: [], blank: false };
 
-/** Stands for a key or a value in the charter. 64 bits: a guest cannot find a text that hides somebody else's. */
+/** Stands for a key or a value in the room config. 64 bits: a guest cannot find a text that hides somebody else's. */
 export const fingerprintOf = (text: string): string =>
   sha256Hex(`synod/hidden/1 ${startOf(text)}`).slice(0, fingerprintDigits);
 

@@ -7,7 +7,7 @@ import { replicaIdSchema } from '#protocols/shared/contract/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 import { latestWritesMax } from '#runtime/hall/content.ts';
-import type { Notes } from '#runtime/platform/platform.ts';
+import type { KeyValueStorage } from '#runtime/platform/platform.ts';
 
 /**
  * Pairs of a text and a writer that a tab remembers. The witnesses share them equally, so one seat's flood cannot push
@@ -176,7 +176,7 @@ export class Writers {
   }
 
   /** Keeps what `witness` said last of keys and values. The state of a new epoch does not name its writers. */
-  save(notes: Notes, note: string, witness: MemberId): void {
+  save(notes: KeyValueStorage, note: string, witness: MemberId): void {
     const claims = [...(this.#witnesses.get(witness)?.texts ?? [])].flatMap(
       ([text, { kind, writers }]) =>
         kind === 'words'
@@ -186,7 +186,7 @@ export class Writers {
     if (claims.length > 0) notes.set(note, JSON.stringify(claims.slice(-keptMax)));
   }
 
-  load(notes: Notes, note: string): void {
+  load(notes: KeyValueStorage, note: string): void {
     const kept = v.safeParse(noteSchema, notes.get(note));
     if (!kept.success) return;
     for (const [text, kind, writer, witness] of kept.output)

@@ -8,7 +8,7 @@ import { integerSchema } from '#protocols/shared/contract/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { budgets } from '#runtime/budget/limits.ts';
 import type { Clock } from '#runtime/tab/clock.ts';
-import type { CharterKeeper } from '../charter/charter-keeper.ts';
+import type { RoomConfigStore } from '../config/config-store.ts';
 import { OpenQuestions } from '../questions.ts';
 import { Lives, partBytesMax, recordedBytesMax, type RecordingPart } from './lives.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
@@ -61,10 +61,10 @@ export class Recordings {
 
   constructor(
     { clock }: { readonly clock: Clock },
-    keeper: CharterKeeper,
+    configStore: RoomConfigStore,
     say: (to: MemberId, message: RecordingMessage) => void,
   ) {
-    this.lives = new Lives(clock, () => keeper.newest?.charter.recorded ?? false);
+    this.lives = new Lives(clock, () => configStore.newest?.roomConfig.recorded ?? false);
     this.#clock = clock;
     this.#say = say;
     this.#questions = new OpenQuestions(clock);

@@ -11,7 +11,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isAcceptableKey } from '#protocols/shared/contract/keys.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
-import { Allowance } from '#runtime/mesh/allowance.ts';
+import { RateLimiter } from '#runtime/mesh/rate-limiter.ts';
 import type { HelloSigner, HelloVerifier } from '#runtime/mesh/hello.ts';
 import type { MeshTransport, Section } from '#runtime/mesh/transport.ts';
 import type { Clock } from '#runtime/tab/clock.ts';
@@ -69,7 +69,7 @@ export class Messenger {
   /** By forwarder: its messages that wait for a signature check. */
   readonly #checking = new MemberMap<number>();
   /** By peer: what this tab may still forward to it. */
-  readonly #paces = new MemberMap<Record<'relayed' | 'relayedTrace', Allowance>>();
+  readonly #paces = new MemberMap<Record<'relayed' | 'relayedTrace', RateLimiter>>();
   #parent: MemberId | null = null;
   #written: number;
   /** Messages are handled in the order in which they came, however long their signature checks take. */
@@ -133,7 +133,7 @@ export class Messenger {
   }
 
   /** Sends to everybody; or only to all linked members, if the table lets the message travel no further. */
-  tellAll(section: Section): void {
+  broadcast(section: Section): void {
     if (!this.#isSendable(section)) return;
     const { mesh, guard } = this.#options;
     const isRelayed = isRelayable(this.#messageOf(section).rule, null);
@@ -262,10 +262,10 @@ export class Messenger {
     else for (const peer of peers) mesh.send(peer, [{ kind, bytes }]);
   }
 
-  #paceOf(peer: MemberId): Record<'relayed' | 'relayedTrace', Allowance> {
+  #paceOf(peer: MemberId): Record<'relayed' | 'relayedTrace', RateLimiter> {
     return this.#paces.ensure(peer, () => ({
-      relayed: new Allowance(burstMs),
-      relayedTrace: new Allowance(burstMs),
+      relayed: new RateLimiter(burstMs),
+      relayedTrace: new RateLimiter(burstMs),
     }));
   }
 

@@ -6,18 +6,18 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import { signalingLimits } from '#signaling/rules/messages.ts';
-import { Allowance } from '#runtime/mesh/allowance.ts';
+import { RateLimiter } from '#runtime/mesh/rate-limiter.ts';
 import { burstMs, queueMs, relayCostMsOf } from '../guard/guard.ts';
 import type { Typed } from '../guard/sections.ts';
 import type { MessageType } from '../guard/table.ts';
 
 interface Pace {
   /** What the next tab passes or queues. */
-  readonly whole: Allowance;
+  readonly whole: RateLimiter;
   /** The part of it for receivers who got more than their share. The rest is kept for the others. */
-  readonly open: Allowance;
+  readonly open: RateLimiter;
   /** By receiver: its equal share in a full room. */
-  readonly shares: MemberMap<Allowance>;
+  readonly shares: MemberMap<RateLimiter>;
 }
 
 export class RelayPace {
@@ -26,12 +26,12 @@ export class RelayPace {
   /** Whether `message` may be sent to `to` now. If so, it is counted. */
   trySpend(to: MemberId, message: Typed, nowMs: number): boolean {
     const { whole, open, shares } = (this.#paces[message.type] ??= {
-      whole: new Allowance(burstMs + queueMs),
-      open: new Allowance(burstMs + queueMs / 2),
+      whole: new RateLimiter(burstMs + queueMs),
+      open: new RateLimiter(burstMs + queueMs / 2),
       shares: new MemberMap(),
     });
     const costMs = relayCostMsOf(message);
-    const share = shares.ensure(to, () => new Allowance(burstMs));
+    const share = shares.ensure(to, () => new RateLimiter(burstMs));
     const isInShare = share.trySpend(costMs * signalingLimits.membersPerRoomMax, nowMs);
     if (!(isInShare ? whole : open).isOpen(nowMs)) return false;
     whole.spend(costMs, nowMs);

@@ -15,7 +15,7 @@ import { reportPauseMs } from '../reports.ts';
 import type { Seat } from '../seats/seats.ts';
 import type { RoomSession } from '../session.ts';
 import type { SessionOptions } from '../session-options.ts';
-import type { Farewell } from '#runtime/mesh/farewells.ts';
+import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 
 /** With more people than this, not everybody is linked with everybody. The largest cluster has as many links. */
@@ -36,7 +36,7 @@ const graceMs = 10_000;
 export interface Dialler {
   /** @param tab the member in whose tab `peer` runs: `peer` itself unless it is a bot. */
   dial(peer: MemberId, tab: MemberId): void;
-  drop(peer: MemberId, why: Farewell): void;
+  drop(peer: MemberId, why: CloseReason): void;
 }
 
 /** How many replicas show their stores to watchers. One would do if it were never behind or cut off. */
@@ -66,15 +66,15 @@ export interface RelayOptions extends Pick<SessionOptions, 'code' | 'clock' | 'k
   readonly guard: MessengerOptions['guard'];
 }
 
-/** Before its first charter a tab decides by the number of people present. */
+/** Before its first room config a tab decides by the number of people present. */
 export function roomNow({
-  charter,
+  roomConfig,
   run,
   members,
-}: Pick<RoomSession, 'charter' | 'run' | 'members'>): RoomNow {
-  const tabs = new Map(charter?.bots.map(({ id, tab }) => [id, tab]));
+}: Pick<RoomSession, 'roomConfig' | 'run' | 'members'>): RoomNow {
+  const tabs = new Map(roomConfig?.bots.map(({ id, tab }) => [id, tab]));
   const present = members.present().flatMap(({ id }) => (tabs.has(id) ? [] : id));
-  const relayed = charter ? charter.relayed && !charter.split : present.length > linkedMax;
+  const relayed = roomConfig ? roomConfig.relayed && !roomConfig.split : present.length > linkedMax;
   return { relayed, members: run?.membership.members ?? [], present, tabs };
 }
 
@@ -106,7 +106,7 @@ export class Relays {
       signer: seat.signer,
       verify: options.platform.crypto.verify,
       incarnation: seat.pageIncarnation,
-      // The signaling server does not know the bots: the charter names them.
+      // The signaling server does not know the bots: the room config names them.
       knows: (id) => knows(id) || options.now().tabs.has(id),
       receive,
       guard,

@@ -1,6 +1,6 @@
 /**
  * Bots: replicas for free seats, in a facilitator's tab. Each has its own key, disk and workers, and is a member like
- * any other. Its links go over those of the tab's person (mesh/tab-lines.ts). The charter says which members are bots
+ * any other. Its links go over those of the tab's person (mesh/tab-lines.ts). The room config says which members are bots
  * and in whose tab they run, so that everybody can reach them.
  *
  * A bot's key never leaves its tab. A person who takes over its seat uses a new key: the old key with another disk
@@ -10,14 +10,14 @@ import { type MemberId, isMemberId } from '#protocols/shared/contract/ids.ts';
 import type { Clock } from '#runtime/tab/clock.ts';
 import type { ChannelSource } from '#runtime/mesh/channel.ts';
 import { TabLines } from '#runtime/mesh/tab-lines.ts';
-import { botsMax, type Charter } from '../charter/charter.ts';
-import type { Visit } from '../entry/room-entry.ts';
+import { botsMax, type RoomConfig } from '../config/room-config.ts';
+import type { RoomHandle } from '../entry/room-entry.ts';
 import { openMember, type Member } from '../member.ts';
 import type { TabPace } from '../messages.ts';
 import { createSeat, forgetSeat, openSeat, type Seat } from './seats.ts';
 import type { RoomSession } from '../session.ts';
-import type { SessionNews } from '../session-events.ts';
-import type { Farewell } from '#runtime/mesh/farewells.ts';
+import type { SessionEvent } from '../session-events.ts';
+import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
 import type { MemberPlatform } from '#runtime/platform/platform.ts';
 import { SerialQueue } from '#runtime/tab/serial.ts';
 
@@ -33,7 +33,7 @@ export interface BotsOptions {
 
 interface Bot extends Member {
   readonly seat: Seat;
-  readonly visit: Visit;
+  readonly visit: RoomHandle;
   /** It had a seat in the running epoch. */
   seated: boolean;
   /** The instance for which its replica waits for an input. */
@@ -45,7 +45,7 @@ interface Bot extends Member {
 export class Bots {
   readonly #options: BotsOptions;
   readonly #lines: TabLines;
-  #person: (Member & { readonly visit: Visit }) | null = null;
+  #person: (Member & { readonly visit: RoomHandle }) | null = null;
   #bots: readonly Bot[] = [];
   #changed: () => void = () => undefined;
   /** Bots are added and removed one after the other. */
@@ -74,7 +74,7 @@ export class Bots {
   }
 
   /** The visits of this tab's bots, whose screens can be shown here. */
-  get visits(): readonly Visit[] {
+  get visits(): readonly RoomHandle[] {
     return this.#bots.map(({ visit }) => visit);
   }
 
@@ -89,7 +89,7 @@ export class Bots {
   }
 
   /** The tab's person is in the room: connects to bots in other tabs, and brings back its own after a reload. */
-  async begin(person: Member, visit: Visit): Promise<void> {
+  async begin(person: Member, visit: RoomHandle): Promise<void> {
     this.#person = { ...person, visit };
     this.#lines.connect(person.mesh);
     person.mesh.onLink(({ peer, state }) => {
@@ -144,7 +144,7 @@ export class Bots {
   }
 
   /** Bots leave with their tab, and come back with it unless their seats are `forgotten`. */
-  leave(reason: Farewell, seats: 'kept' | 'forgotten'): void {
+  leave(reason: CloseReason, seats: 'kept' | 'forgotten'): void {
     this.vanish(reason);
     for (const { seat } of this.#bots) {
       seat.close();
@@ -154,7 +154,7 @@ export class Bots {
   }
 
   /** The page is closing: tells everybody at once. */
-  vanish(reason: Farewell): void {
+  vanish(reason: CloseReason): void {
     this.#left = true;
     for (const { session } of this.#bots) session.leave(reason);
   }
@@ -181,8 +181,8 @@ export class Bots {
     });
     const { session, mesh } = member;
     session.moderation.follow(person.session.moderation);
-    const leave = (reason: Farewell): void => session.leave(reason);
-    const visit: Visit = { ...person.visit, session, leave };
+    const leave = (reason: CloseReason): void => session.leave(reason);
+    const visit: RoomHandle = { ...person.visit, session, leave };
     const bot: Bot = { ...member, seat, visit, seated: false, wants: null, given: '' };
     await session.begin();
     if (this.#left) {
@@ -214,7 +214,7 @@ export class Bots {
     }
   }
 
-  #onNews(news: SessionNews): void {
+  #onNews(news: SessionEvent): void {
     if (news.type === 'epoch') {
       this.#begun = 0;
       this.#open = 0;
@@ -226,11 +226,11 @@ export class Bots {
       this.#begun = Math.max(this.#begun, Math.min(this.#open + 1, last?.instance ?? 0));
       this.#giveInputs();
     }
-    if (news.type === 'charter') {
+    if (news.type === 'roomConfig') {
       const known = new Set(news.before?.bots.map(({ id }) => id));
-      this.#meet(news.charter.bots.map(({ id }) => id).filter((id) => !known.has(id)));
+      this.#meet(news.roomConfig.bots.map(({ id }) => id).filter((id) => !known.has(id)));
       // A facilitator has removed the bot, or has withdrawn this tab's right to have one.
-      const named = new Set(news.charter.bots.map(({ id }) => id));
+      const named = new Set(news.roomConfig.bots.map(({ id }) => id));
       const mayAdd = this.#person?.session.isFacilitator ?? false;
       for (const id of this.#ids()) {
         const isOut = news.order.door.removed.includes(id) || (!mayAdd && !named.has(id));
@@ -247,7 +247,7 @@ export class Bots {
   }
 
   /** Removes a bot whose seat was given away, but only once that change is committed: its vote may be needed for it. */
-  #watch(bot: Bot, news: SessionNews): void {
+  #watch(bot: Bot, news: SessionEvent): void {
     if (news.type === 'epoch') {
       bot.seated = false;
       bot.wants = null;
@@ -280,8 +280,8 @@ export class Bots {
     }
   }
 
-  #charted(): Charter['bots'] {
-    return this.#person?.session.charter?.bots ?? [];
+  #charted(): RoomConfig['bots'] {
+    return this.#person?.session.roomConfig?.bots ?? [];
   }
 
   #ids(): MemberId[] {
@@ -302,13 +302,13 @@ export class Bots {
     return [person, ...bots.map(({ id }) => id)];
   }
 
-  /** Orders a charter that names the bots of this tab. */
+  /** Orders a room config that names the bots of this tab. */
   async #tellOf(): Promise<void> {
     if (this.#left) return;
     const tab = this.#options.seat.id;
     const own = this.#bots.map(({ seat: { id, name } }) => ({ id, tab, name }));
     // Bots keep their places in the list, so that a reload needs no order.
-    await this.#person?.session.keeper.order(({ bots }) => {
+    await this.#person?.session.configStore.order(({ bots }) => {
       const kept = bots.filter((bot) => bot.tab !== tab || own.some(({ id }) => id === bot.id));
       const added = own.filter(({ id }) => !kept.some((bot) => bot.id === id));
       return { bots: [...kept, ...added].slice(0, botsMax) };

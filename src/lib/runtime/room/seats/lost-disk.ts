@@ -11,7 +11,7 @@ import { clusterSchema } from '#runtime/host/wire.ts';
 import type { HelloSigner } from '#runtime/mesh/hello.ts';
 import { publicKeySchema } from '../epoch/genesis.ts';
 import type { Verify } from '#runtime/host/crypto/ed25519.ts';
-import type { Notes } from '#runtime/platform/platform.ts';
+import type { KeyValueStorage } from '#runtime/platform/platform.ts';
 
 export const diskLostSchema = v.strictObject({
   type: v.literal('diskLost'),
@@ -42,11 +42,11 @@ const noteSchema = v.pipe(v.string(), v.parseJson(), v.array(diskLostSchema));
 const keptMax = 8;
 
 /** The links of the old seat may all be down when it tells the others. */
-export function keepLostDisk(notes: Notes, lost: DiskLost): void {
+export function keepLostDisk(notes: KeyValueStorage, lost: DiskLost): void {
   notes.set(note, JSON.stringify([...keptLostDisks(notes), lost].slice(-keptMax)));
 }
 
-export function keptLostDisks(notes: Notes): readonly DiskLost[] {
+export function keptLostDisks(notes: KeyValueStorage): readonly DiskLost[] {
   const kept = v.safeParse(noteSchema, notes.get(note));
   return kept.success ? kept.output : [];
 }

@@ -1,6 +1,6 @@
 /** Feeds the page's watches from the replica's store. The code for that is loaded only when somebody watches. */
 import type { Service } from '#protocols/shared/contract/service.ts';
-import type { ChangeFeed, WatchNews } from '#protocols/shared/programs/watch.ts';
+import type { ChangeFeed, WatchUpdate } from '#protocols/shared/programs/watch.ts';
 import type { TracedEffect } from '#runtime/host/trace.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 
@@ -8,13 +8,13 @@ export class Watching {
   /** A replica must not start before this resolves, or its watches would miss what it executes from its disk. */
   loaded: Promise<void> = Promise.resolve();
   readonly #platform: Platform;
-  readonly #tell: (news: WatchNews) => void;
+  readonly #tell: (news: WatchUpdate) => void;
   #service: Service | null = null;
   #createFeed: ((service: Service) => ChangeFeed) | null = null;
   #feed: ChangeFeed | null = null;
   #committed = 0;
 
-  constructor(platform: Platform, tell: (news: WatchNews) => void) {
+  constructor(platform: Platform, tell: (news: WatchUpdate) => void) {
     this.#platform = platform;
     this.#tell = tell;
   }

@@ -11,19 +11,19 @@ const tabPrefix = 'synod-seat-in/';
 const indexKey = 'synod-seats';
 
 /** The seat this tab last held in `room`. */
-export function seatOfTab({ tabNotes }: PagePlatform, room: string): MemberId | null {
-  const id = tabNotes.get(tabPrefix + room) ?? '';
+export function seatOfTab({ tabStorage }: PagePlatform, room: string): MemberId | null {
+  const id = tabStorage.get(tabPrefix + room) ?? '';
   return isMemberId(id) ? id : null;
 }
 
-export function setSeatOfTab({ tabNotes }: PagePlatform, room: string, member: MemberId): void {
-  tabNotes.set(tabPrefix + room, member);
+export function setSeatOfTab({ tabStorage }: PagePlatform, room: string, member: MemberId): void {
+  tabStorage.set(tabPrefix + room, member);
 }
 
 /** Makes this tab forget every room in which it held `member`. */
-export function dropSeatOfTab({ tabNotes }: PagePlatform, member: MemberId): void {
-  for (const key of tabNotes.keys()) {
-    if (key.startsWith(tabPrefix) && tabNotes.get(key) === member) tabNotes.drop(key);
+export function dropSeatOfTab({ tabStorage }: PagePlatform, member: MemberId): void {
+  for (const key of tabStorage.keys()) {
+    if (key.startsWith(tabPrefix) && tabStorage.get(key) === member) tabStorage.drop(key);
   }
 }
 
@@ -44,10 +44,10 @@ export function dropFromIndex(platform: PagePlatform, member: MemberId): void {
   );
 }
 
-function indexedSeats({ browserNotes }: PagePlatform): MemberId[] {
-  return (browserNotes.get(indexKey) ?? '').split(' ').filter(isMemberId);
+function indexedSeats({ browserStorage }: PagePlatform): MemberId[] {
+  return (browserStorage.get(indexKey) ?? '').split(' ').filter(isMemberId);
 }
 
-function writeIndex({ browserNotes }: PagePlatform, members: readonly MemberId[]): void {
-  browserNotes.set(indexKey, members.join(' '));
+function writeIndex({ browserStorage }: PagePlatform, members: readonly MemberId[]): void {
+  browserStorage.set(indexKey, members.join(' '));
 }

@@ -4,9 +4,9 @@
  * Refused notes last as long as the page. Only this file uses `localStorage` and `sessionStorage`, because where they
  * are refused, even naming them throws.
  */
-import type { Notes } from '#runtime/platform/platform.ts';
+import type { KeyValueStorage } from '#runtime/platform/platform.ts';
 
-class StoredNotes implements Notes {
+class StoredNotes implements KeyValueStorage {
   readonly #storage: () => Storage;
   /** Notes that the browser refused. */
   readonly #refused = new Map<string, string>();
@@ -45,10 +45,10 @@ class StoredNotes implements Notes {
 }
 
 /** Notes of this browser, shared by all its tabs. */
-export const browserNotes = new StoredNotes(() => localStorage);
+export const browserStorage = new StoredNotes(() => localStorage);
 
 /** Notes of this tab. They survive a reload, and a duplicated tab starts with a copy. */
-export const tabNotes = new StoredNotes(() => sessionStorage);
+export const tabStorage = new StoredNotes(() => sessionStorage);
 
 /** A channel between this browser's tabs; `null` if the browser refuses it. */
 export function openChannel(name: string): BroadcastChannel | null {

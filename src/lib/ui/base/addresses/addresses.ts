@@ -6,7 +6,7 @@ import {
   type PeerPlace,
   peerPlaceSchema,
 } from '#runtime/room/entry/rendezvous.ts';
-import type { Visit } from '#runtime/room/entry/room-entry.ts';
+import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import * as v from 'valibot';
 import { parseCode } from '#signaling/rules/messages.ts';
 import { isMemberId, type MemberId } from '#protocols/shared/contract/ids.ts';
@@ -21,7 +21,7 @@ export interface RoomLink {
   readonly founder: MemberId | null;
 }
 
-export const linkTo = ({ code, session }: Pick<Visit, 'code' | 'session'>): RoomLink => ({
+export const linkTo = ({ code, session }: Pick<RoomHandle, 'code' | 'session'>): RoomLink => ({
   code,
   founder: session.options.founder,
 });

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { browserNotes } from '#runtime/tab/storage/site-data.ts';
+  import { browserStorage } from '#runtime/tab/storage/site-data.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import Icon from './Icon.svelte';
 
@@ -12,7 +12,7 @@
   const storeKey = 'synod.theme';
   const root = document.documentElement;
 
-  const first = browserNotes.get(storeKey);
+  const first = browserStorage.get(storeKey);
   if (first === 'light' || first === 'dark') root.dataset['theme'] = first;
 
   function toggle() {
@@ -21,7 +21,7 @@
     const shown = root.dataset['theme'] === undefined ? asked : dark;
     const next = shown ? 'light' : 'dark';
     root.dataset['theme'] = next;
-    browserNotes.set(storeKey, next);
+    browserStorage.set(storeKey, next);
   }
 </script>
 

@@ -1,6 +1,6 @@
 /** “Forget me”. */
 import { forgetAll } from '#runtime/room/seats/seats.ts';
-import { browserNotes, tabNotes } from '#runtime/tab/storage/site-data.ts';
+import { browserStorage, tabStorage } from '#runtime/tab/storage/site-data.ts';
 import { forgetOfflineCopy } from '#runtime/version/offline-copy.ts';
 import { browserPage } from '#runtime/platform/browser.ts';
 
@@ -17,11 +17,12 @@ const codePrefix = 'synod-code:';
  */
 export async function forgetMe(): Promise<string> {
   const { left } = await forgetAll(browserPage);
-  for (const key of browserNotes.keys()) {
-    const note = `${key} ${browserNotes.get(key)}`;
-    if (key.startsWith(ourPrefix) && !left.some((id) => note.includes(id))) browserNotes.drop(key);
+  for (const key of browserStorage.keys()) {
+    const note = `${key} ${browserStorage.get(key)}`;
+    if (key.startsWith(ourPrefix) && !left.some((id) => note.includes(id)))
+      browserStorage.drop(key);
   }
-  for (const key of tabNotes.keys()) if (key.startsWith(codePrefix)) tabNotes.drop(key);
+  for (const key of tabStorage.keys()) if (key.startsWith(codePrefix)) tabStorage.drop(key);
   if (left.length === 0) await forgetOfflineCopy();
   return left.length === 0
     ? 'Your keys, logs, agendas, code and progress are deleted from this browser.'

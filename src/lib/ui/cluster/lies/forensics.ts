@@ -126,7 +126,7 @@ export interface ForensicsFacts extends Cast {
 
 /** `null` before the first epoch. */
 export function forensicsIn(session: RoomSession, proposals?: Proposals): ForensicsView | null {
-  const { run, forensics, charter, machine } = session;
+  const { run, forensics, roomConfig, machine } = session;
   if (!run) return null;
   const { convictions = [], fork = null } = forensics.cases ?? {};
   const { ownLie } = forensics;
@@ -149,7 +149,7 @@ export function forensicsIn(session: RoomSession, proposals?: Proposals): Forens
     secrets: { lying: forensics.lying, own },
     isRunning: machine?.condition === 'running',
     isLoadingLies: run.machine?.isLoadingLies ?? false,
-    mayLie: charter?.lies ?? true,
+    mayLie: roomConfig?.lies ?? true,
   });
 }
 

@@ -1,19 +1,19 @@
 <script lang="ts">
   import Icon from '#ui/base/kit/Icon.svelte';
   import type { IconName } from '#ui/base/kit/icons.ts';
-  import type { InquiryView } from './measured.ts';
+  import type { LinearizabilityView } from './measured.ts';
   import { latency } from '#ui/base/kit/words/durations.ts';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** Checks on request whether one order explains all answers to the room's clients (linearizability). */
   interface Props {
-    readonly inquiry: InquiryView;
+    readonly linearizability: LinearizabilityView;
     /** Whether the protocol has reads that promise nothing. The check leaves them out, unless a person asks. */
     readonly hasLocalReads: boolean;
     readonly onInquire: (local: boolean) => void;
     readonly onShow: (moment: number) => void;
   }
-  const { inquiry, hasLocalReads, onInquire, onShow }: Props = $props();
+  const { linearizability, hasLocalReads, onInquire, onShow }: Props = $props();
   const id = $props.id();
 
   let local = $state(false);
@@ -35,34 +35,38 @@
     <button
       class="primary"
       type="button"
-      disabled={inquiry.state === 'working'}
+      disabled={linearizability.state === 'working'}
       onclick={() => onInquire(local)}
     >
       Check what clients saw
     </button>
     {#if hasLocalReads}
       <label class="small checkable">
-        <input type="checkbox" bind:checked={local} disabled={inquiry.state === 'working'} />
+        <input
+          type="checkbox"
+          bind:checked={local}
+          disabled={linearizability.state === 'working'}
+        />
         Check “local” reads too, as if they promised the newest value
       </label>
     {/if}
   </div>
   <div role="status">
-    {#if inquiry.state === 'working'}
-      <p class="number"><Text value={inquiry.text} /></p>
-      <progress value={inquiry.share} aria-label="Checking"></progress>
-    {:else if inquiry.state === 'done'}
-      {@const { icon, word } = looks[inquiry.verdict]}
-      <div class="verdict {inquiry.verdict}">
+    {#if linearizability.state === 'working'}
+      <p class="number"><Text value={linearizability.text} /></p>
+      <progress value={linearizability.share} aria-label="Checking"></progress>
+    {:else if linearizability.state === 'done'}
+      {@const { icon, word } = looks[linearizability.verdict]}
+      <div class="verdict {linearizability.verdict}">
         <Icon name={icon} />
-        <p><strong><Text value="{word}." /></strong> <Text value={inquiry.title} /></p>
+        <p><strong><Text value="{word}." /></strong> <Text value={linearizability.title} /></p>
       </div>
     {/if}
   </div>
-  {#if inquiry.state === 'done'}
-    {#if inquiry.witness.length > 0}
+  {#if linearizability.state === 'done'}
+    {#if linearizability.witness.length > 0}
       <ol class="number" aria-label="Operations that no order explains">
-        {#each inquiry.witness as { id: place, who, moment, from, to, command, answer, count, isUnexplained } (place)}
+        {#each linearizability.witness as { id: place, who, moment, from, to, command, answer, count, isUnexplained } (place)}
           <li class:unexplained={isUnexplained}>
             <button
               class="quiet small when"
@@ -86,7 +90,7 @@
         {/each}
       </ol>
     {/if}
-    {#each inquiry.notes as note (note)}<p class="small soft number">
+    {#each linearizability.notes as note (note)}<p class="small soft number">
         <Text value={note} />
       </p>{/each}
   {/if}

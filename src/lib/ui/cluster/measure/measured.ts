@@ -12,7 +12,11 @@ import {
   protocolNames,
   type RoomProtocolName,
 } from '#protocols/registry.ts';
-import type { InquiryResult, Inquiry, InquiryProgress } from '#runtime/room/epoch/inquiry.ts';
+import type {
+  LinearizabilityResult,
+  LinearizabilityCheck,
+  LinearizabilityProgress,
+} from '#runtime/room/epoch/linearizability-check.ts';
 import { reached } from '#runtime/room/witnesses.ts';
 import type { EpochSetting } from '#runtime/tab/worker-messages.ts';
 import { MessageMeter, type CountsView } from './meter.ts';
@@ -35,7 +39,7 @@ export interface WitnessView {
 }
 
 /** The check whether one order of the operations explains what the clients saw. */
-export type InquiryView =
+export type LinearizabilityView =
   | { readonly state: 'idle' }
   /** `share` of the work is done, in [0, 1]. */
   | { readonly state: 'working'; readonly text: string; readonly share: number }
@@ -52,7 +56,7 @@ export type InquiryView =
 /** Reads that promise the newest value. */
 const promised: readonly Served[] = ['log', 'index', 'lease', 'quorum'];
 
-export interface InquiryOptions {
+export interface LinearizabilityCheckOptions {
   /** Puts tags in place of the keys and values. */
   readonly tagged: (verdict: HistoryVerdict) => HistoryVerdict;
   /** Whether reads by `local` are also judged as if they promised the newest value. */
@@ -63,7 +67,7 @@ export interface InquiryOptions {
 }
 
 export class Measured {
-  inquiry: InquiryView = { state: 'idle' };
+  linearizability: LinearizabilityView = { state: 'idle' };
   #protocol: RoomProtocolName = defaultProtocol;
   #decided: Counts<unknown>['decided'] = () => 0;
   #meter: MessageMeter | null = null;
@@ -76,7 +80,7 @@ export class Measured {
     this.#decided = counts?.decided ?? (() => 0);
     this.#meter = counts ? new MessageMeter(counts, timing.flightTicks) : null;
     this.#inquiries++;
-    this.inquiry = { state: 'idle' };
+    this.linearizability = { state: 'idle' };
   }
 
   /** For `n` members; `null` if the protocol counts nothing. */
@@ -89,22 +93,22 @@ export class Measured {
     return { ...this.#meter.view(n), elsewhere: elsewhere(this.#protocol, n) };
   }
 
-  /** @param inquiry gives its operations the times of the time bar */
-  async inquire(
-    inquiry: Pick<Inquiry, 'ask'> | null,
-    { local, told, name, tagged }: InquiryOptions,
+  /** @param linearizability gives its operations the times of the time bar */
+  async startLinearizabilityCheck(
+    linearizability: Pick<LinearizabilityCheck, 'ask'> | null,
+    { local, told, name, tagged }: LinearizabilityCheckOptions,
   ): Promise<void> {
-    if (!inquiry || this.inquiry.state === 'working') return;
+    if (!linearizability || this.linearizability.state === 'working') return;
     const mine = ++this.#inquiries;
-    const show = (view: InquiryView): void => {
+    const show = (view: LinearizabilityView): void => {
       if (mine !== this.#inquiries) return;
-      this.inquiry = view;
+      this.linearizability = view;
       told();
     };
     show({ state: 'working', text: 'Asking', share: 0 });
     try {
       const judged = new Set<Served>(local ? [...promised, 'local'] : promised);
-      const finding = await inquiry.ask(judged, (progress) => show(working(progress)));
+      const finding = await linearizability.ask(judged, (progress) => show(working(progress)));
       show(done({ ...finding, verdict: tagged(finding.verdict) }, { local, name }));
     } catch {
       const title = 'The checker could not start.';
@@ -126,7 +130,7 @@ function elsewhere(own: RoomProtocolName, n: number): CountsView['elsewhere'] {
 }
 
 /** Gathering the histories counts as the first half of the work. */
-function working(progress: InquiryProgress): InquiryView {
+function working(progress: LinearizabilityProgress): LinearizabilityView {
   if (progress.step === 'gathering') {
     const { answered, members } = progress;
     const text = `Collecting everybody’s answers: ${answered} of ${members}`;
@@ -138,9 +142,9 @@ function working(progress: InquiryProgress): InquiryView {
 }
 
 function done(
-  finding: InquiryResult,
-  { local, name }: Pick<InquiryOptions, 'local' | 'name'>,
-): InquiryView {
+  finding: LinearizabilityResult,
+  { local, name }: Pick<LinearizabilityCheckOptions, 'local' | 'name'>,
+): LinearizabilityView {
   const { verdict } = finding;
   const doubts = doubtsOf(finding, name);
   const others = verdict.verdict === 'violation' ? verdict.others : 0;
@@ -186,7 +190,7 @@ const listed = (ids: readonly MemberId[], name: (id: MemberId) => string) =>
 
 /** Why a violation might not be one; empty if no data is missing. */
 export function doubtsOf(
-  { lost, silent, uneven }: Pick<InquiryResult, 'lost' | 'silent' | 'uneven'>,
+  { lost, silent, uneven }: Pick<LinearizabilityResult, 'lost' | 'silent' | 'uneven'>,
   name: (id: MemberId) => string,
 ): string[] {
   const doubts: string[] = [];
@@ -204,7 +208,7 @@ export function doubtsOf(
 
 /** Names the other people on whose histories a violation rests (T4); empty if nobody else was asked. */
 export function relianceOf(
-  { verdict, asked }: Pick<InquiryResult, 'verdict' | 'asked'>,
+  { verdict, asked }: Pick<LinearizabilityResult, 'verdict' | 'asked'>,
   name: (id: MemberId) => string,
 ): string {
   if (verdict.verdict !== 'violation' || asked.length === 0) return '';
@@ -218,7 +222,7 @@ export function relianceOf(
 
 /** What was checked. */
 export function scopeOf(
-  { clients, operations, keys, full, errorMs }: Omit<InquiryResult, 'verdict'>,
+  { clients, operations, keys, full, errorMs }: Omit<LinearizabilityResult, 'verdict'>,
   local: boolean,
   name: (id: MemberId) => string,
 ): string[] {

@@ -25,8 +25,8 @@ export interface LobbyMember {
 }
 
 /** `a bot in Leo’s tab`; empty for people. */
-export function botWords({ charter, id: own }: RoomSession, id: MemberId): string {
-  const tab = charter?.bots.find((bot) => bot.id === id)?.tab;
+export function botWords({ roomConfig, id: own }: RoomSession, id: MemberId): string {
+  const tab = roomConfig?.bots.find((bot) => bot.id === id)?.tab;
   if (tab === undefined) return '';
   return tab === own ? 'a bot in your tab' : `a bot in ${nameTag(tab)}’s tab`;
 }

@@ -1,9 +1,9 @@
 /** What a screen says about the facilitators, and about a room that waits for one of them. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { authorityLimits } from '#signaling/rules/authority.ts';
-import type { Visit } from '#runtime/room/entry/room-entry.ts';
+import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import type { Invitation } from '#runtime/room/invitations.ts';
-import { pairingNumber, type PairingState } from '#runtime/room/charter/pairing.ts';
+import { pairingNumber, type PairingState } from '#runtime/room/config/pairing.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import { nameTag } from '#ui/cluster/model/foreign/tags.ts';
 
@@ -79,7 +79,7 @@ export function facilitationOf({
   session,
   home,
   facilitator,
-}: Pick<Visit, 'session' | 'home' | 'facilitator'>): FacilitationView {
+}: Pick<RoomHandle, 'session' | 'home' | 'facilitator'>): FacilitationView {
   const { attendance, invitations, freeze, run, options } = session;
   const end = run && facilitator.epochs.agreedEnd(run);
   const away = home && absenceOf(home.session, home.code);
@@ -102,7 +102,7 @@ export function facilitationOf({
       name: nameTag(one.from),
     })),
     wayBack:
-      !home && session.charter?.home ? { type: 'invitation', ...session.charter.home } : null,
+      !home && session.roomConfig?.home ? { type: 'invitation', ...session.roomConfig.home } : null,
     absences: [...(own ? [own] : []), ...(away ? [away] : [])],
     isBetweenEpochs: end !== null && options.clock.now() - end.heardAt >= saidAfterMs,
     frozenUntil: freeze.until,
@@ -125,12 +125,12 @@ function pairingOf(session: RoomSession): PairingView {
 }
 
 function absenceOf(session: RoomSession, home: string): AbsenceView | null {
-  const { attendance, moderation, facilitators, charter } = session;
+  const { attendance, moderation, facilitators, roomConfig } = session;
   const { goneMs, isAbandoned } = attendance;
   if (goneMs === null || goneMs < saidAfterMs) return null;
   const names = facilitators.flatMap((id) => (moderation.names.has(id) ? nameTag(id) : []));
-  const hadBots = charter?.bots.some(({ tab }) => facilitators.includes(tab)) ?? false;
-  return { home, names, goneMs, isAbandoned, hadBots, hadFrozen: Boolean(charter?.frozen) };
+  const hadBots = roomConfig?.bots.some(({ tab }) => facilitators.includes(tab)) ?? false;
+  return { home, names, goneMs, isAbandoned, hadBots, hadFrozen: Boolean(roomConfig?.frozen) };
 }
 
 /** The facilitator whom a screen names: the one who conducts the lessons, unless only another one is here. */

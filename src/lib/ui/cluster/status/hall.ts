@@ -1,7 +1,7 @@
 /** What the screens of members know of the hall. Only facilitators know who is in it. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { signalingLimits } from '#signaling/rules/messages.ts';
-import type { Visit } from '#runtime/room/entry/room-entry.ts';
+import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 
 export interface GuestView {
   readonly id: MemberId;
@@ -37,7 +37,7 @@ type Listed = Pick<HallStatus, 'count' | 'hands' | 'guests'>;
 /** By session: the last list, and what it was made from. A screen asks with every frame. */
 const lists = new WeakMap<object, { sources: readonly unknown[]; listed: Listed }>();
 
-function listOf({ session, hall }: Visit): Listed {
+function listOf({ session, hall }: RoomHandle): Listed {
   const { names, rules } = session.moderation;
   const sources = [hall.guests, names];
   const known = lists.get(session);
@@ -68,7 +68,7 @@ function listOf({ session, hall }: Visit): Listed {
   return listed;
 }
 
-export function hallStatusOf(visit: Visit): HallStatus {
+export function hallStatusOf(visit: RoomHandle): HallStatus {
   const { door, conductor } = visit.session;
   const listed = listOf(visit);
   return {
@@ -79,16 +79,16 @@ export function hallStatusOf(visit: Visit): HallStatus {
   };
 }
 
-function whyFixed({ session, via, group }: Visit, { guests }: Listed): string | null {
+function whyFixed({ session, via, group }: RoomHandle, { guests }: Listed): string | null {
   const places = signalingLimits.membersPerRoomMax;
   if (via === 'peers') {
     return `This room holds ${places} people. A hall needs a Synod server to pass on its messages, and this room uses a PeerServer.`;
   }
   if (group) return 'The room of a group has no hall.';
   if (!session.door.hall) {
-    return session.charter?.split ? 'Groups need links. Call them back to open the hall.' : null;
+    return session.roomConfig?.split ? 'Groups need links. Call them back to open the hall.' : null;
   }
-  const tabs = session.members.present().length - (session.charter?.bots.length ?? 0);
+  const tabs = session.members.present().length - (session.roomConfig?.bots.length ?? 0);
   const here = tabs + guests.filter(({ isPresent }) => isPresent).length;
   return here > places ? `The hall stays open: without it, a room holds ${places} people.` : null;
 }

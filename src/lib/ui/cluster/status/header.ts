@@ -7,7 +7,7 @@ import type { PaceChoice } from '#protocols/shared/contract/timing.ts';
 import { type RoomProtocolName, defaultProtocol, protocolNamed } from '#protocols/registry.ts';
 import type { GroupPlace } from '#runtime/room/epoch/split.ts';
 import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
-import type { Visit } from '#runtime/room/entry/room-entry.ts';
+import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import { type SeatView, isAlive, isUnheard } from '#ui/cluster/model/seat.ts';
 import { nameTag } from '#ui/cluster/model/foreign/tags.ts';
@@ -99,17 +99,17 @@ export function headerOf(
   seats: readonly SeatView[],
   { signaling, problem, mayOrder, group, facilitation, nextEpoch }: HeaderContext,
 ): Omit<RoomHeader, 'inviteUrl' | 'tabUrl'> {
-  const { run, charter, options } = session;
-  const name = run?.setting.protocol ?? charter?.protocol ?? defaultProtocol;
+  const { run, roomConfig, options } = session;
+  const name = run?.setting.protocol ?? roomConfig?.protocol ?? defaultProtocol;
   const protocol = protocolNamed(name);
-  const switches = run?.genesis.switches ?? charter?.switches ?? [];
+  const switches = run?.genesis.switches ?? roomConfig?.switches ?? [];
   const removed = session.door.removed.includes(session.id);
   const voters = seats.filter(({ membership }) => membership === 'voter');
   const leading = facilitatorToName(session);
   const facilitator = session.moderation.names.has(leading) ? nameTag(leading) : '';
   return {
     code: options.code,
-    phase: removed ? 'removed' : !charter ? 'joining' : run ? 'running' : 'lobby',
+    phase: removed ? 'removed' : !roomConfig ? 'joining' : run ? 'running' : 'lobby',
     problem,
     epoch: run?.genesis.epoch ?? 0,
     nextEpoch,
@@ -118,15 +118,15 @@ export function headerOf(
     ways: ['log', ...protocol.reads(switches)],
     bug: run?.genesis.bug ?? null,
     switches,
-    profile: run?.genesis.profile ?? charter?.profile ?? 'wifi',
+    profile: run?.genesis.profile ?? roomConfig?.profile ?? 'wifi',
     facilitator: mayOrder,
     facilitatorName: facilitator,
     facilitation,
     frozen: session.freeze.frozen,
     locked: session.door.entry === 'locked',
-    lies: charter?.lies ?? true,
-    recorded: charter?.recorded ?? true,
-    relayed: charter?.relayed ?? false,
+    lies: roomConfig?.lies ?? true,
+    recorded: roomConfig?.recorded ?? true,
+    relayed: roomConfig?.relayed ?? false,
     voters: voters.length,
     learners: seats.filter(({ membership }) => membership === 'learner').length,
     alive: voters.filter((seat) => isAlive(seat) && !seat.summary?.isRecovering).length,
@@ -140,12 +140,12 @@ export function headerOf(
 }
 
 export function nextEpochOf({
-  session: { charter, run },
+  session: { roomConfig, run },
   facilitator: { epochs },
-}: Pick<Visit, 'session' | 'facilitator'>): NextEpochView | null {
-  if (!charter?.next || !run) return null;
+}: Pick<RoomHandle, 'session' | 'facilitator'>): NextEpochView | null {
+  if (!roomConfig?.next || !run) return null;
   return {
-    epoch: charter.next.draft.epoch,
+    epoch: roomConfig.next.draft.epoch,
     waitsFor: epochs.agreedEnd(run) ? 'facilitator' : 'quorum',
     isLate: epochs.waitedMs >= usualWaitMs,
   };

@@ -9,7 +9,7 @@ import {
 } from '#protocols/registry.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Bots } from '#runtime/room/seats/bots.ts';
-import { botsMax } from '#runtime/room/charter/charter.ts';
+import { botsMax } from '#runtime/room/config/room-config.ts';
 import type { Membership } from '#runtime/room/membership.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import type { LobbyMember } from '#ui/cluster/model/members.ts';
@@ -53,10 +53,10 @@ export function botsOf(
   return { bots: botsView(session), gifts: own ? giftsOf(session, seats, here) : [] };
 }
 
-function botsView({ charter, members }: RoomSession): BotsView {
-  const charted = charter?.bots ?? [];
+function botsView({ roomConfig, members }: RoomSession): BotsView {
+  const charted = roomConfig?.bots ?? [];
   const taken = members.present().filter(({ wantsSeat }) => wantsSeat).length;
-  const enough = seatsEnough(charter?.protocol ?? defaultProtocol, charter?.switches);
+  const enough = seatsEnough(roomConfig?.protocol ?? defaultProtocol, roomConfig?.switches);
   return {
     bots: charted.map(({ id }) => ({ id, name: nameTag(id) })),
     enough,
@@ -72,13 +72,13 @@ function botsView({ charter, members }: RoomSession): BotsView {
 
 /** Offers latecomers who want a seat that of a bot, preferably not of the leader. */
 function giftsOf(
-  { run, charter, members }: RoomSession,
+  { run, roomConfig, members }: RoomSession,
   seats: readonly SeatView[],
   here: ReadonlySet<MemberId>,
 ): readonly SeatGift[] {
   const bot = givingBot(seats);
   if (!run || !bot) return [];
-  const placed = new Set([...seats, ...(charter?.bots ?? [])].map(({ id }) => id));
+  const placed = new Set([...seats, ...(roomConfig?.bots ?? [])].map(({ id }) => id));
   const waiting = members
     .present()
     .filter(({ id, wantsSeat }) => wantsSeat && !placed.has(id))

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-  import type { Sides } from '#runtime/room/charter/charter.ts';
+  import type { Sides } from '#runtime/room/config/room-config.ts';
   import { partitionForecast } from './forecast.ts';
   import type { SeatView } from '#ui/cluster/model/seat.ts';
   import Icon from '#ui/base/kit/Icon.svelte';

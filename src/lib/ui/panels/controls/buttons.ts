@@ -182,7 +182,7 @@ function memoryOf({ unstoredWrites: lost, words }: ReplicaFacts): string {
 
 export function diskKeptBecause(session: RoomSession): string | null {
   if (session.isFacilitator) return "The facilitator's key is on this disk too.";
-  if (session.charter?.bots.some(({ id }) => id === session.id)) {
+  if (session.roomConfig?.bots.some(({ id }) => id === session.id)) {
     return 'Remove this bot and add another instead.';
   }
   return null;

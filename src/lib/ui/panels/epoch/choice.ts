@@ -34,9 +34,9 @@ export interface EpochChoice {
  * are too many, people come before bots, then the earliest first.
  */
 export function firstSeats(session: RoomSession): readonly MemberInfo[] {
-  const { members, charter } = session;
-  const { votersMax } = protocolNamed(charter?.protocol ?? defaultProtocol);
-  const bots = new Set(charter?.bots.map(({ id }) => id));
+  const { members, roomConfig } = session;
+  const { votersMax } = protocolNamed(roomConfig?.protocol ?? defaultProtocol);
+  const bots = new Set(roomConfig?.bots.map(({ id }) => id));
   const willing = members
     .present()
     .filter(({ id, wantsSeat }) => wantsSeat && hasLinked(session, id));
@@ -50,7 +50,7 @@ export function firstSeats(session: RoomSession): readonly MemberInfo[] {
 /** The guests of an open hall who get the free seats of the first epoch: raised hands, then the earliest. */
 export function firstGuests(session: RoomSession, hall: HallStatus): readonly MemberId[] {
   if (!hall.isOpen || session.run) return [];
-  const { protocol = defaultProtocol, switches } = session.charter ?? {};
+  const { protocol = defaultProtocol, switches } = session.roomConfig ?? {};
   const wanted = Math.max(seatsBesideHall, seatsEnough(protocol, switches));
   const free = Math.min(wanted, protocolNamed(protocol).votersMax) - firstSeats(session).length;
   const people = hall.guests.filter(({ isPresent, isWatching }) => isPresent && !isWatching);
@@ -59,20 +59,20 @@ export function firstGuests(session: RoomSession, hall: HallStatus): readonly Me
 
 /** The first epoch, as chosen in the lobby. */
 export function firstChoice(session: RoomSession): EpochChoice {
-  const { charter } = session;
+  const { roomConfig } = session;
   return {
-    protocol: charter?.protocol ?? defaultProtocol,
-    profile: charter?.profile ?? 'wifi',
+    protocol: roomConfig?.protocol ?? defaultProtocol,
+    profile: roomConfig?.profile ?? 'wifi',
     seats: firstSeats(session).map(({ id }) => id),
     state: 'empty',
     bug: null,
-    switches: charter?.switches ?? [],
+    switches: roomConfig?.switches ?? [],
   };
 }
 
 /** Why the first epoch cannot start now, in words; `null` if it can. */
 export function whyNotStart(session: RoomSession, hall: HallStatus): string | null {
-  const { charter } = session;
+  const { roomConfig } = session;
   const seats = [...firstSeats(session), ...firstGuests(session, hall)];
-  return rosterProblem(charter?.protocol ?? defaultProtocol, seats.length, charter?.switches);
+  return rosterProblem(roomConfig?.protocol ?? defaultProtocol, seats.length, roomConfig?.switches);
 }

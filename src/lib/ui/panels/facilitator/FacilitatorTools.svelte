@@ -5,7 +5,7 @@
   import type { RoomHeader } from '#ui/cluster/status/header.ts';
   import type { LobbyMember } from '#ui/cluster/model/members.ts';
   import type { SeatView } from '#ui/cluster/model/seat.ts';
-  import type { Orders } from './orders.ts';
+  import type { FacilitatorActions } from './orders.ts';
   import EpochSheet from '#ui/panels/epoch/EpochSheet.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Menu from '#ui/base/kit/Menu.svelte';
@@ -23,7 +23,7 @@
     readonly seats: readonly SeatView[];
     readonly gifts: readonly SeatGift[];
     readonly hall: HallStatus;
-    readonly actions: Orders;
+    readonly actions: FacilitatorActions;
     /** More buttons for the menu. */
     readonly children?: Snippet | undefined;
   }

@@ -1,7 +1,7 @@
 /** The facilitator's buttons for names, values and the wall. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { nameRule, parseName } from '#signaling/rules/names.ts';
-import type { Visit } from '#runtime/room/entry/room-entry.ts';
+import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import { drawnName } from '#runtime/room/moderation/drawn-names.ts';
 import { TakenNames } from '#runtime/room/moderation/name-table.ts';
 import { drawNames, hide, passOn, rename, showAgain } from '#runtime/room/moderation/orders.ts';
@@ -36,7 +36,7 @@ export interface Moderating {
   blankWall(blank: boolean): Promise<void>;
 }
 
-export function moderatingOf({ facilitator, session, hall }: Visit): Moderating {
+export function moderatingOf({ facilitator, session, hall }: RoomHandle): Moderating {
   const { moderation, members } = session;
   return {
     drawName(member) {

@@ -1,14 +1,14 @@
 /**
  * What a facilitator can order, from any screen: the lobby, the dock of a running room, *People* and lessons all press
- * these buttons. Most orders become a new charter (room/charter). Errors are shown as sentences.
+ * these buttons. Most orders become a new room config (room/config). Errors are shown as sentences.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { PaceChoice } from '#protocols/shared/contract/timing.ts';
 import type { RoomProtocolName } from '#protocols/registry.ts';
 import type { Door } from '#signaling/rules/authority.ts';
-import type { Sides } from '#runtime/room/charter/charter.ts';
+import type { Sides } from '#runtime/room/config/room-config.ts';
 import { bringAndLink } from '#runtime/room/entry/hall-moves.ts';
-import type { Visit } from '#runtime/room/entry/room-entry.ts';
+import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import type { Drawn } from '#runtime/room/epoch/split.ts';
 import { giveSeat, type SeatGift } from '#ui/panels/bots/bots.ts';
 import { hallStatusOf } from '#ui/cluster/status/hall.ts';
@@ -17,7 +17,7 @@ import { plannedVoters, reseat, type Seating, seatingOf } from './seating.ts';
 import { type EpochChoice, firstChoice, firstGuests } from '#ui/panels/epoch/choice.ts';
 
 /** What the person at a screen may ask of the room. Each resolves when the order is written; what fails is said. */
-export interface Orders extends Moderating, Seating {
+export interface FacilitatorActions extends Moderating, Seating {
   chooseProtocol(protocol: RoomProtocolName): Promise<void>;
   /** One of the protocol's switches, by its name. */
   turnSwitch(name: string, on: boolean): Promise<void>;
@@ -64,7 +64,7 @@ export interface Orders extends Moderating, Seating {
 }
 
 /** @param say shows a sentence to the person; an empty one clears it. */
-export function ordersOf(visit: Visit, say: (problem: string) => void): Orders {
+export function ordersOf(visit: RoomHandle, say: (problem: string) => void): FacilitatorActions {
   const { facilitator, door, session } = visit;
   const { pairing } = session;
 
@@ -123,7 +123,7 @@ export function ordersOf(visit: Visit, say: (problem: string) => void): Orders {
       const change = { person: person.id, bot: bot.id };
       const leader = visit.bots.sessions.find(({ id }) => id === by);
       // An epoch that waits has its own roster, and would undo a change of this one.
-      if (leader && !session.charter?.next) {
+      if (leader && !session.roomConfig?.next) {
         const operation = giveSeat(run.membership, change);
         return leader.controls.perform({ type: 'operate', operation });
       }

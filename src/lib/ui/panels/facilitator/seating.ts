@@ -2,7 +2,7 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { bringAndLink } from '#runtime/room/entry/hall-moves.ts';
-import type { Visit } from '#runtime/room/entry/room-entry.ts';
+import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import { seatOrder } from '#ui/panels/bots/bots.ts';
 import { count } from '#ui/base/kit/words/amounts.ts';
@@ -19,54 +19,54 @@ export interface Seating {
 }
 
 /** The voters of the epoch that waits, or else of the running one. So a change of seats keeps those that still wait. */
-export const plannedVoters = ({ charter, run }: RoomSession): readonly MemberId[] =>
-  charter?.next?.draft.roster.map(({ id }) => id) ?? run?.membership.voters ?? [];
+export const plannedVoters = ({ roomConfig, run }: RoomSession): readonly MemberId[] =>
+  roomConfig?.next?.draft.roster.map(({ id }) => id) ?? run?.membership.voters ?? [];
 
-const plannedRules = ({ charter, run }: RoomSession) => charter?.next?.draft ?? run?.genesis;
+const plannedRules = ({ roomConfig, run }: RoomSession) => roomConfig?.next?.draft ?? run?.genesis;
 
 /** Orders an epoch with these voters, and the same rules and state. Resolves to what went wrong; empty if nothing did. */
 export async function reseat(
-  { session, facilitator }: Visit,
+  { session, facilitator }: RoomHandle,
   voters: readonly MemberId[],
   toHall: readonly MemberId[] = [],
 ): Promise<string> {
   const rules = plannedRules(session);
   if (!rules) return '';
   const { protocol, profile, bug, switches } = rules;
-  const seats = seatOrder(protocol, voters, session.charter?.bots ?? []);
+  const seats = seatOrder(protocol, voters, session.roomConfig?.bots ?? []);
   const plan = { protocol, profile, seats, bug, switches, toHall };
   const outcome = await facilitator.epochs.order({ ...plan, state: 'carried' });
   return outcome.ok ? '' : outcome.error;
 }
 
-export function seatingOf(visit: Visit): Seating {
+export function seatingOf(visit: RoomHandle): Seating {
   const { session, door } = visit;
   const voters = (): readonly MemberId[] => plannedVoters(session);
 
   /** The voters after `people` have come. Bots go first, and the last of them first. */
   function votersWith(people: readonly MemberId[]): readonly MemberId[] {
-    const bots = voters().filter((id) => session.charter?.bots.some((bot) => bot.id === id));
+    const bots = voters().filter((id) => session.roomConfig?.bots.some((bot) => bot.id === id));
     const replaced = bots.toReversed().slice(0, people.length);
     return [...new Set([...voters().filter((id) => !replaced.includes(id)), ...people])];
   }
 
   /** Guests take up to 20 s to arrive. Meanwhile this note names them, so that the order outlasts a reload. */
   const awaitedNote = `synod-awaited/${session.options.code}/${session.id}`;
-  const { tabNotes } = session.options.platform;
+  const { tabStorage } = session.options.platform;
 
   async function bringAndSeat(guests: readonly MemberId[]): Promise<string> {
-    tabNotes.set(awaitedNote, guests.join());
+    tabStorage.set(awaitedNote, guests.join());
     const arrived = await bringAndLink(visit, guests);
     const unseated = arrived.filter((id) => !voters().includes(id));
     const problem = unseated.length > 0 ? await reseat(visit, votersWith(unseated)) : '';
-    tabNotes.drop(awaitedNote);
+    tabStorage.drop(awaitedNote);
     const late = guests.length - arrived.length;
     return problem || (late > 0 ? `${count(late, 'guest')} did not connect in time.` : '');
   }
 
   // For a guest who is still in the hall, the order has had no effect.
-  const awaited = tabNotes.get(awaitedNote)?.split(',') ?? [];
-  tabNotes.drop(awaitedNote);
+  const awaited = tabStorage.get(awaitedNote)?.split(',') ?? [];
+  tabStorage.drop(awaitedNote);
   const brought = session.door.hall?.members.filter((id) => awaited.includes(id)) ?? [];
   if (brought.length > 0) void bringAndSeat(brought);
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Door } from '#signaling/rules/authority.ts';
   import type { DoorGuest, DoorView } from './door.ts';
-  import type { Orders } from '#ui/panels/facilitator/orders.ts';
+  import type { FacilitatorActions } from '#ui/panels/facilitator/orders.ts';
   import { count } from '#ui/base/kit/words/amounts.ts';
   import Choice from '#ui/base/kit/Choice.svelte';
   import Text from '#ui/base/translation/Text.svelte';
@@ -12,7 +12,7 @@
   interface Props {
     readonly door: DoorView;
     readonly inHall: readonly DoorGuest[];
-    readonly actions: Pick<Orders, 'setEntry' | 'admit' | 'remove' | 'removeAll'>;
+    readonly actions: Pick<FacilitatorActions, 'setEntry' | 'admit' | 'remove' | 'removeAll'>;
     /** Whether the hall must not read names. */
     readonly isCovered: boolean;
   }

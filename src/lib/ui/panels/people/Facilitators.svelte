@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { MemberId } from '#protocols/shared/contract/ids.ts';
-  import type { Orders } from '#ui/panels/facilitator/orders.ts';
+  import type { FacilitatorActions } from '#ui/panels/facilitator/orders.ts';
   import ConfirmButton from '#ui/base/kit/ConfirmButton.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import SecondDevice from './SecondDevice.svelte';
@@ -9,7 +9,7 @@
   /** Who may give orders. The founder adds and withdraws deputies here. */
   interface Props {
     readonly view: Pick<PeopleSheetView, 'header' | 'members'>;
-    readonly actions: Orders;
+    readonly actions: FacilitatorActions;
     /** A name as this screen may show it. */
     readonly shown: (name: string) => string;
   }

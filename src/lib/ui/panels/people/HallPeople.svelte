@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { MemberId } from '#protocols/shared/contract/ids.ts';
-  import type { Orders } from '#ui/panels/facilitator/orders.ts';
+  import type { FacilitatorActions } from '#ui/panels/facilitator/orders.ts';
   import { count } from '#ui/base/kit/words/amounts.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import type { GuestView, HallStatus } from '#ui/cluster/status/hall.ts';
@@ -10,7 +10,7 @@
   /** The guests of the hall in the sheet *People*. There may be a thousand, so it lists a few and has a search. */
   interface Props {
     readonly hall: HallStatus;
-    readonly actions: Orders;
+    readonly actions: FacilitatorActions;
     /** Whether the hall must not read names. */
     readonly isCovered: boolean;
   }

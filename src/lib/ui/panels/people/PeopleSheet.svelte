@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { Orders } from '#ui/panels/facilitator/orders.ts';
+  import type { FacilitatorActions } from '#ui/panels/facilitator/orders.ts';
   import Facilitators from './Facilitators.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Sheet from '#ui/base/kit/Sheet.svelte';
@@ -15,7 +15,7 @@
   /** Everything about people, for a facilitator. One press opens it from every screen, and the second press acts. */
   interface Props {
     readonly view: PeopleSheetView;
-    readonly actions: Orders;
+    readonly actions: FacilitatorActions;
     /** Whether this screen is a blank wall: then the hall may look at it. */
     readonly isOnWall: boolean;
     readonly onClose: () => void;

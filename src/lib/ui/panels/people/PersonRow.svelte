@@ -1,13 +1,13 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
-  import type { Orders } from '#ui/panels/facilitator/orders.ts';
+  import type { FacilitatorActions } from '#ui/panels/facilitator/orders.ts';
   import { type PersonView, covered } from './people.ts';
   import FloodNote from './FloodNote.svelte';
 
   /** One person in the sheet *People*. Each button acts at once. */
   interface Props {
     readonly person: PersonView;
-    readonly actions: Orders;
+    readonly actions: FacilitatorActions;
     /** Whether the hall must not read the name. */
     readonly isCovered: boolean;
     /** More words about this person. */

@@ -1,12 +1,12 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
-  import type { Orders } from '#ui/panels/facilitator/orders.ts';
+  import type { FacilitatorActions } from '#ui/panels/facilitator/orders.ts';
   import type { ReturnerView } from '#ui/panels/facilitator/moderating.ts';
 
   /** People who seem to have come back on another device. Only the facilitator can tell whether that is true. */
   interface Props {
     readonly returners: readonly ReturnerView[];
-    readonly actions: Pick<Orders, 'passOn'>;
+    readonly actions: Pick<FacilitatorActions, 'passOn'>;
     readonly shown: (name: string) => string;
   }
   const { returners, actions, shown }: Props = $props();

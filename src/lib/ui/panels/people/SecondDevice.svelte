@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Attachment } from 'svelte/attachments';
   import type { PairingView } from '#ui/cluster/status/facilitation.ts';
-  import type { Orders } from '#ui/panels/facilitator/orders.ts';
+  import type { FacilitatorActions } from '#ui/panels/facilitator/orders.ts';
   import { deviceUrl } from '#ui/base/addresses/addresses.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Qr from '#ui/base/kit/Qr.svelte';
@@ -13,7 +13,7 @@
     readonly inviteUrl: string;
     /** Whether the room has left its lobby. */
     readonly isRunning: boolean;
-    readonly actions: Pick<Orders, 'offerPairing' | 'confirmPairing' | 'endPairing'>;
+    readonly actions: Pick<FacilitatorActions, 'offerPairing' | 'confirmPairing' | 'endPairing'>;
     /** A name as this screen may show it. */
     readonly shown: (name: string) => string;
   }

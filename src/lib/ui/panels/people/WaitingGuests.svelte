@@ -1,13 +1,13 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
   import type { WaitingGuest } from './door.ts';
-  import type { Orders } from '#ui/panels/facilitator/orders.ts';
+  import type { FacilitatorActions } from '#ui/panels/facilitator/orders.ts';
   import { covered } from './people.ts';
 
   /** The guests who wait for approval. A script can bring many, so a facilitator can look for one by its number. */
   interface Props {
     readonly guests: readonly WaitingGuest[];
-    readonly actions: Pick<Orders, 'admit' | 'remove'>;
+    readonly actions: Pick<FacilitatorActions, 'admit' | 'remove'>;
     /** Whether the hall must not read names. */
     readonly isCovered: boolean;
   }

@@ -1,7 +1,7 @@
 /** What a facilitator sees of the door. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { authorityLimits, type Door } from '#signaling/rules/authority.ts';
-import type { Visit } from '#runtime/room/entry/room-entry.ts';
+import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import { waitingNumber } from '#ui/cluster/status/signaling.ts';
 import { nameTag } from '#ui/cluster/model/foreign/tags.ts';
 
@@ -39,7 +39,7 @@ export interface DoorView {
 const linkedWithinMs = 6_000;
 
 /** `null` on the screens of guests. */
-export function doorOf({ session, door }: Pick<Visit, 'session' | 'door'>): DoorView | null {
+export function doorOf({ session, door }: Pick<RoomHandle, 'session' | 'door'>): DoorView | null {
   if (!session.isFacilitator) return null;
   const { guests } = door;
   const { moderation } = session;

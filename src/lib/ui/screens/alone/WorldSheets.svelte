@@ -12,8 +12,8 @@
 </script>
 
 <script lang="ts">
-  import type { InquiryView } from '#ui/cluster/measure/measured.ts';
-  import { countsAt, inquire } from './measures.ts';
+  import type { LinearizabilityView } from '#ui/cluster/measure/measured.ts';
+  import { countsAt, startLinearizabilityCheck } from './measures.ts';
   import type { World } from './world.svelte.ts';
   import AnswersCheck from '#ui/cluster/measure/AnswersCheck.svelte';
   import MessageCounts from '#ui/cluster/measure/MessageCounts.svelte';
@@ -31,7 +31,7 @@
     $props();
   const { timeline, frame, picture, machines } = $derived(world);
   const seat = $derived(typeof sheet === 'object' && machines.find(({ id }) => id === sheet.seat));
-  let inquiry = $state.raw<InquiryView>({ state: 'idle' });
+  let linearizability = $state.raw<LinearizabilityView>({ state: 'idle' });
 </script>
 
 {#if seat}
@@ -52,13 +52,14 @@
   <Sheet title="Measured in this run" {onClose} wide>
     {#if counts}<MessageCounts {counts} />{/if}
     {#if !timeline.harness.protocol.instances}<AnswersCheck
-        {inquiry}
+        {linearizability}
         hasLocalReads={timeline.harness.protocol.reads(timeline.genesis.switches).includes('local')}
         onShow={(moment) => {
           world.lookBack.show(moment);
           onClose();
         }}
-        onInquire={(local) => inquire(timeline, local, (view) => (inquiry = view))}
+        onInquire={(local) =>
+          startLinearizabilityCheck(timeline, local, (view) => (linearizability = view))}
       />{/if}
   </Sheet>
 {:else if sheet === 'epoch'}

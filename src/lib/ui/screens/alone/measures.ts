@@ -1,9 +1,9 @@
 /** What a room measures about itself, for one moment of a simulated cluster. */
 import type { Served } from '#protocols/shared/contract/client.ts';
 import { sumOf } from '#runtime/host/tally.ts';
-import type { InquiryResult } from '#runtime/room/epoch/inquiry.ts';
+import type { LinearizabilityResult } from '#runtime/room/epoch/linearizability-check.ts';
 import { judge } from '#runtime/tab/client/judge.ts';
-import { Measured, type InquiryView } from '#ui/cluster/measure/measured.ts';
+import { Measured, type LinearizabilityView } from '#ui/cluster/measure/measured.ts';
 import type { CountsView } from '#ui/cluster/measure/meter.ts';
 import type { Frame } from './frame.ts';
 import { membershipOf } from './picture.ts';
@@ -26,12 +26,12 @@ export function countsAt(timeline: Timeline, frame: Frame): CountsView | null {
 }
 
 /** Checks whether one order explains all answers of the branch. `local`: includes reads by `local`. */
-export function inquire(
+export function startLinearizabilityCheck(
   timeline: Timeline,
   local: boolean,
-  told: (view: InquiryView) => void,
+  told: (view: LinearizabilityView) => void,
 ): void {
-  const ask = async (judged: ReadonlySet<Served>): Promise<InquiryResult> => {
+  const ask = async (judged: ReadonlySet<Served>): Promise<LinearizabilityResult> => {
     const operations = timeline.simulation.clients.history.filter(({ served }) =>
       judged.has(served),
     );
@@ -45,7 +45,10 @@ export function inquire(
   };
   const measured = new Measured();
   const { name } = timeline.story;
-  const tell = (): void => told(measured.inquiry);
+  const tell = (): void => told(measured.linearizability);
   // A simulated cluster has no guests, so its text needs no tags.
-  void measured.inquire({ ask }, { local, name, told: tell, tagged: (verdict) => verdict });
+  void measured.startLinearizabilityCheck(
+    { ask },
+    { local, name, told: tell, tagged: (verdict) => verdict },
+  );
 }

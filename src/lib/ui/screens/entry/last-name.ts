@@ -1,12 +1,13 @@
 /** The name of this browser's person. The first screen reads it before the code of rooms has loaded. */
-import { browserNotes } from '#runtime/tab/storage/site-data.ts';
-import type { Notes } from '#runtime/platform/platform.ts';
+import { browserStorage } from '#runtime/tab/storage/site-data.ts';
+import type { KeyValueStorage } from '#runtime/platform/platform.ts';
 
 const nameRecord = 'synod-name';
 
 /** The name that was used here last. */
-export const lastName = (notes: Notes = browserNotes): string => notes.get(nameRecord) ?? '';
+export const lastName = (notes: KeyValueStorage = browserStorage): string =>
+  notes.get(nameRecord) ?? '';
 
-export function setLastName(notes: Notes, name: string): void {
+export function setLastName(notes: KeyValueStorage, name: string): void {
   notes.set(nameRecord, name);
 }

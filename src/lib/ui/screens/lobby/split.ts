@@ -35,18 +35,18 @@ const needLinks =
 const drawnMin = 4;
 
 export function splitOf(session: RoomSession, signaling: SignalingView): SplitView {
-  const { facilitators, members, charter, mesh, relays } = session;
-  const stay = new Set([...facilitators, ...(charter?.bots.map(({ id }) => id) ?? [])]);
+  const { facilitators, members, roomConfig, mesh, relays } = session;
+  const stay = new Set([...facilitators, ...(roomConfig?.bots.map(({ id }) => id) ?? [])]);
   const others = members
     .present()
     .filter(({ id }) => !stay.has(id))
     .map(({ id, wantsSeat }) => ({ id, wantsSeat, name: nameTag(id) }));
-  const groups = charter?.split?.groups ?? null;
+  const groups = roomConfig?.split?.groups ?? null;
   const drawn = new Set<MemberId>(groups?.flatMap(({ members }) => members.map(({ id }) => id)));
   const up = new Set(mesh.links().flatMap(({ peer, state }) => (state === 'up' ? [peer] : [])));
   // In a room too large for all links, members whose relayed messages arrive here hear of the draw, too.
   const isReached = (id: MemberId): boolean =>
-    up.has(id) || (charter?.relayed === true && relays.keyOf(id) !== null);
+    up.has(id) || (roomConfig?.relayed === true && relays.keyOf(id) !== null);
   // One silent socket must not block the draw, or be the one who runs a group.
   const drawable = others.filter(({ id, wantsSeat }) => wantsSeat && isReached(id));
   const names = (members: typeof others): string[] => members.map(({ name }) => name);

@@ -1,5 +1,5 @@
 /** The lobby: where people wait for the first epoch, or for their groups. What it shows, and what they can do in it. */
-import type { Orders } from '#ui/panels/facilitator/orders.ts';
+import type { FacilitatorActions } from '#ui/panels/facilitator/orders.ts';
 import type { RoomLink } from '#ui/base/addresses/addresses.ts';
 import type { MoveActions } from '#ui/cluster/status/facilitation.ts';
 import type { HallStatus } from '#ui/cluster/status/hall.ts';
@@ -18,7 +18,7 @@ export interface LobbyView {
   readonly hall: HallStatus;
 }
 
-export interface LobbyActions extends Orders, MoveActions {
+export interface LobbyActions extends FacilitatorActions, MoveActions {
   takeSeat(): void;
   beScreen(): void;
   /** The link to join (`r`) or to watch the room of a group. */

@@ -27,7 +27,7 @@
     readonly view: RoomView;
     /** As the stage shows them, now or in the past. */
     readonly seats: readonly SeatView[];
-    readonly actions: Pick<RoomActions, 'inquire' | 'findStep'>;
+    readonly actions: Pick<RoomActions, 'startLinearizabilityCheck' | 'findStep'>;
     readonly onClose: () => void;
   }
   const { sheet, view, seats, actions, onClose }: Props = $props();
@@ -53,9 +53,9 @@
   <Sheet title="Measured in this room" {onClose} wide>
     {#if view.counts && sheet.kind === 'measured'}<MessageCounts counts={view.counts} />{/if}
     {#if !room.screen.instances}<AnswersCheck
-        inquiry={view.inquiry}
+        linearizability={view.linearizability}
         hasLocalReads={view.header.ways.includes('local')}
-        onInquire={actions.inquire}
+        onInquire={actions.startLinearizabilityCheck}
         onShow={show}
       />{/if}
   </Sheet>

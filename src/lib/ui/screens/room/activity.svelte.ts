@@ -2,9 +2,9 @@
 import type { Component, Snippet } from 'svelte';
 import type { Scene } from '#runtime/hall/scene.ts';
 import { configOf, type Activity, type ConfigChange } from '#runtime/room/activity.ts';
-import type { Groups } from '#runtime/room/charter/facilitator.ts';
-import type { Visit } from '#runtime/room/entry/room-entry.ts';
-import type { Orders } from '#ui/panels/facilitator/orders.ts';
+import type { Groups } from '#runtime/room/config/facilitator.ts';
+import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
+import type { FacilitatorActions } from '#ui/panels/facilitator/orders.ts';
 import type { RoomView } from './view.ts';
 
 /** Every member loads this at once, so it must import the rest only in `load` and `loadScreen`. */
@@ -50,7 +50,7 @@ export interface ActivityScreenProps<Config, Instance extends ActivityInstance<C
   readonly frame?: { readonly isWall: boolean } & Record<'corner' | 'notes' | 'tools', Snippet>;
 }
 
-/** Opens, updates and closes a member's instance of one activity, as the charter says. */
+/** Opens, updates and closes a member's instance of one activity, as the room config says. */
 export class ActivityController<
   Config = unknown,
   Instance extends ActivityInstance<Config> = ActivityInstance<Config>,
@@ -63,20 +63,20 @@ export class ActivityController<
   hasFailed = $state(false);
   readonly ui: ActivityUi<Config, Instance>;
   /** The room that this member's screen shows, and its orders. */
-  readonly visit: Visit;
-  readonly orders: Orders;
-  /** The room whose charter has the config: for an activity of groups the big room, otherwise {@link visit}. */
-  readonly owner: Visit;
+  readonly visit: RoomHandle;
+  readonly orders: FacilitatorActions;
+  /** The room whose room config has the config: for an activity of groups the big room, otherwise {@link visit}. */
+  readonly owner: RoomHandle;
   readonly #stopListening: () => void;
 
-  constructor(ui: ActivityUi<Config, Instance>, visit: Visit, orders: Orders) {
+  constructor(ui: ActivityUi<Config, Instance>, visit: RoomHandle, orders: FacilitatorActions) {
     this.ui = ui;
     this.visit = visit;
     this.orders = orders;
     this.owner = ui.activity.scope === 'groups' ? (visit.home ?? visit) : visit;
     const { session } = this.owner;
-    const follow = (): void => this.#follow(configOf(session.charter, ui.activity));
-    this.#stopListening = session.listen(({ type }) => type === 'charter' && follow());
+    const follow = (): void => this.#follow(configOf(session.roomConfig, ui.activity));
+    this.#stopListening = session.listen(({ type }) => type === 'roomConfig' && follow());
     follow();
   }
 

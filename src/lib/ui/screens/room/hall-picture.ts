@@ -3,7 +3,7 @@ import { shorten } from '#protocols/shared/contract/words.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { hallLimits, type HallCluster, type HallLoss } from '#runtime/hall/messages.ts';
 import { sceneLimits, type Scene, type SceneSeat } from '#runtime/hall/scene.ts';
-import type { Visit } from '#runtime/room/entry/room-entry.ts';
+import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import type { TimerHandle } from '#runtime/tab/clock.ts';
 import type { People } from '#ui/cluster/model/people-context.ts';
 import { isAlive, type SeatView } from '#ui/cluster/model/seat.ts';
@@ -22,7 +22,7 @@ type Seen = Pick<RoomView, 'header' | 'seats' | 'store'> & {
 };
 
 /** Shows the hall `seen()` once a second, while this tab is its host. Returns a function that stops this. */
-export function showInHall({ hall, session }: Visit, seen: () => Seen): () => void {
+export function showInHall({ hall, session }: RoomHandle, seen: () => Seen): () => void {
   const { clock } = session.options;
   let timer: TimerHandle | null = null;
   let lostWrites: LostWritesOf | null = null;

@@ -4,7 +4,7 @@ import type { ControlsView } from '#ui/panels/controls/view.ts';
 import type { HandStep } from '#runtime/tab/replica/waiting.ts';
 import type { ReplicaControls } from '#runtime/controls/actions.ts';
 import type { SeatGift } from '#ui/panels/bots/bots.ts';
-import type { InquiryView } from '#ui/cluster/measure/measured.ts';
+import type { LinearizabilityView } from '#ui/cluster/measure/measured.ts';
 import type { CountsView } from '#ui/cluster/measure/meter.ts';
 import type { Vitals } from '#ui/cluster/measure/vitals.ts';
 import type { FlightView } from '#ui/cluster/model/flights.ts';
@@ -16,7 +16,7 @@ import type { StoreView } from '#ui/cluster/model/store.ts';
 import type { FilesState } from '#runtime/room/files/room-files.ts';
 import type { RunLine } from '#runtime/room/recording/lines.ts';
 import type { SaveOptions } from '#runtime/room/recording/saved-run.ts';
-import type { Orders } from '#ui/panels/facilitator/orders.ts';
+import type { FacilitatorActions } from '#ui/panels/facilitator/orders.ts';
 import type { FindStep } from '#ui/cluster/diagram/recorded-steps.ts';
 import type { LobbyView } from '#ui/screens/lobby/view.ts';
 import type { PeopleSheetView } from '#ui/panels/people/people.ts';
@@ -35,16 +35,16 @@ export interface RoomView extends ControlsView, LobbyView, PeopleSheetView {
   readonly vitals: Vitals;
   /** `null` if the protocol counts nothing. */
   readonly counts: CountsView | null;
-  readonly inquiry: InquiryView;
+  readonly linearizability: LinearizabilityView;
   /** Bots' seats for latecomers; empty on the screens of guests. */
   readonly gifts: readonly SeatGift[];
 }
 
-export interface RoomActions extends Orders, MoveActions, ReplicaControls {
+export interface RoomActions extends FacilitatorActions, MoveActions, ReplicaControls {
   /** While the room is played by hand: lets messages in, or a timer expire. */
   stepByHand(step: HandStep): void;
   /** Checks whether one order explains what clients saw; `local`: checks local reads too. */
-  inquire(local: boolean): void;
+  startLinearizabilityCheck(local: boolean): void;
   /** Saves everything that was signed in this epoch as a file. */
   saveTranscript(): void;
   /** What the replica of a point in the diagram knew at that step, from its recording. */

@@ -5,11 +5,15 @@ import type { RoomSession } from '#runtime/room/session.ts';
 import { download } from '#ui/base/kit/download.ts';
 
 /** Saves what was signed in this epoch, for `npm run synod -- verify`. Does nothing if the protocol signs nothing. */
-export async function saveTranscript({ forensics, keeper, options }: RoomSession): Promise<void> {
-  const { newest } = keeper;
+export async function saveTranscript({
+  forensics,
+  configStore,
+  options,
+}: RoomSession): Promise<void> {
+  const { newest } = configStore;
   const text = newest && (await forensics.transcript(newest));
   if (text === null) return;
-  const epoch = newest?.charter.genesis?.genesis.epoch ?? 0;
+  const epoch = newest?.roomConfig.genesis?.genesis.epoch ?? 0;
   const file = new Blob([text], { type: 'application/x-ndjson' });
   download(file, `synod-${options.code}-epoch-${epoch}.ndjson`);
 }

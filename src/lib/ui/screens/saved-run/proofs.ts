@@ -5,12 +5,12 @@ import { protocolNamed } from '#protocols/registry.ts';
 import { EvidenceArchive } from '#runtime/room/accountability/evidence-archive.ts';
 import { settingOf, type Genesis } from '#runtime/room/epoch/genesis.ts';
 import { roomMessageSchema } from '#runtime/room/messages.ts';
-import type { SessionNews } from '#runtime/room/session-events.ts';
+import type { SessionEvent } from '#runtime/room/session-events.ts';
 import type { ForensicsView } from '#ui/cluster/lies/forensics.ts';
 import type { Proposals } from '#ui/cluster/model/story/proposals.ts';
 import { convictionOf, forkOf, type Cast } from '#ui/cluster/model/story/verdicts.ts';
 
-type Proved = Extract<SessionNews, { type: 'convicted' | 'forked' }>;
+type Proved = Extract<SessionEvent, { type: 'convicted' | 'forked' }>;
 
 export class Proofs {
   readonly #cast: Cast;
@@ -29,7 +29,7 @@ export class Proofs {
         genesis,
         cluster: settingOf(genesis).cluster,
         rules,
-        tellAll: () => undefined,
+        broadcast: () => undefined,
         testify: () => Promise.resolve(null),
         convicted: (evidence) => this.#news.push({ type: 'convicted', evidence }),
         forked: (fork) => this.#news.push({ type: 'forked', fork }),

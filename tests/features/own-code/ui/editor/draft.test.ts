@@ -1,6 +1,6 @@
 /** Node has no `localStorage`, so every note is refused here, and lasts as long as the page. Real storage: `e2e/code`. */
 import { beforeEach, expect, test } from 'vitest';
-import { browserNotes, tabNotes } from '#runtime/tab/storage/site-data.ts';
+import { browserStorage, tabStorage } from '#runtime/tab/storage/site-data.ts';
 import { Draft } from '#features/own-code/ui/editor/draft.svelte.ts';
 import { sourceInFile } from '#features/own-code/ui/editor/files.ts';
 import { draftKey, storedDraft } from '#features/own-code/ui/editor/stored.ts';
@@ -16,7 +16,7 @@ function draftWith(source: string): Draft {
 }
 
 beforeEach(() => {
-  for (const notes of [browserNotes, tabNotes]) notes.drop(draftKey('test'));
+  for (const notes of [browserStorage, tabStorage]) notes.drop(draftKey('test'));
 });
 
 test('an edit is there for the next page, and a refused one is not called saved', () => {

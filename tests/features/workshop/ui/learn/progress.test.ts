@@ -5,7 +5,7 @@ import { lessonIn } from '#features/workshop/ui/lessons/agendas/agenda-items.ts'
 import { twoAreLeft } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
 import { whoTakesOver } from '#features/workshop/lessons/content/crashes/who-takes-over.ts';
 import { hasCards, lessonRecordOf } from '#features/workshop/lessons/run.ts';
-import { browserNotes } from '#runtime/tab/storage/site-data.ts';
+import { browserStorage } from '#runtime/tab/storage/site-data.ts';
 import { shortPath } from '#features/workshop/ui/learn/course.ts';
 import { readProgress } from '#features/workshop/ui/learn/progress.ts';
 import {
@@ -21,7 +21,7 @@ import { present } from '../../../../setup/present.ts';
 import { size } from '../../../../setup/size.ts';
 
 const note = 'synod-progress';
-afterEach(() => browserNotes.drop(note));
+afterEach(() => browserStorage.drop(note));
 
 test('the short path has the lessons of the short workshop', () => {
   expect(new Set(shortPath)).toEqual(new Set(agendas.get(45)?.items.map(lessonIn)));
@@ -65,7 +65,7 @@ describe('damaged notes', () => {
   test.each(['', '{', 'null', '[]', '7', '{"done":"all","bookmark":3}'])(
     '%j is no progress',
     (text) => {
-      browserNotes.set(note, text);
+      browserStorage.set(note, text);
       expect(readProgress()).toEqual({ done: [], bookmark: null });
       noteFinished(whoTakesOver);
       expect(readProgress().done).toEqual([whoTakesOver.id]);
@@ -74,7 +74,7 @@ describe('damaged notes', () => {
 
   test('the parts that are whole stay', () => {
     const bookmark = { id: '../r/K7PQ2X', title: 'A trap', step: 0 };
-    browserNotes.set(note, JSON.stringify({ done: [4, 'one-list', null], bookmark }));
+    browserStorage.set(note, JSON.stringify({ done: [4, 'one-list', null], bookmark }));
     expect(readProgress()).toEqual({ done: ['one-list'], bookmark: null });
   });
 

@@ -10,7 +10,7 @@ import { profiles } from '#protocols/shared/contract/timing.ts';
 import { raft } from '#protocols/raft/protocol.ts';
 import { noProgress } from '#features/workshop/lessons/conductor.ts';
 import { firstRun } from '#features/workshop/lessons/moves.ts';
-import type { Visit } from '#runtime/room/entry/room-entry.ts';
+import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
 import type { RoomScreen } from '#app/room/room-screen.svelte.ts';
 import { browserPage } from '#runtime/platform/browser.ts';
@@ -43,7 +43,7 @@ async function isWiped(who: 'guest' | 'deputy' | 'bot', group: object | null): P
   const listeners: ((news: unknown) => void)[] = [];
   const channel = new ActivityChannel<LessonMessage>({
     say: () => undefined,
-    tellAll: () => undefined,
+    broadcast: () => undefined,
   });
   const kept = Promise.resolve({ ok: true });
   const seat = { role: who === 'bot' ? 'bot' : 'member', get: () => kept, put: () => kept };
@@ -68,7 +68,7 @@ async function isWiped(who: 'guest' | 'deputy' | 'bot', group: object | null): P
   Object.assign(session, { controls });
   const screen = { session } as unknown as RoomScreen;
   const hall = { listen: () => undefined, show: () => undefined };
-  new RoomLessons({ session, group, hall } as unknown as Visit, screen, String);
+  new RoomLessons({ session, group, hall } as unknown as RoomHandle, screen, String);
   let wipes = 0;
   controls.onWipe = () => wipes++;
   await new Promise((resolve) => setTimeout(resolve));

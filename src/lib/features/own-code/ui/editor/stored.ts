@@ -2,7 +2,7 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
-import { browserNotes, tabNotes } from '#runtime/tab/storage/site-data.ts';
+import { browserStorage, tabStorage } from '#runtime/tab/storage/site-data.ts';
 
 const textEntries = {
   source: v.string(),
@@ -32,7 +32,7 @@ export const draftKey = (name: string): string => `synod-code:${name}`;
 export const sourceDigest = (source: string): string => bytesToHex(sha256(utf8ToBytes(source)));
 
 export function readDraftNote(name: string): DraftNote | null {
-  const note = tabNotes.get(draftKey(name)) ?? browserNotes.get(draftKey(name));
+  const note = tabStorage.get(draftKey(name)) ?? browserStorage.get(draftKey(name));
   const read = v.safeParse(v.pipe(v.string(), v.parseJson(), draftNoteSchema), note);
   return read.success ? read.output : null;
 }
@@ -40,9 +40,9 @@ export function readDraftNote(name: string): DraftNote | null {
 /** Returns whether the browser has taken it. If not, the tab's own notes keep it over a reload: they have other space. */
 export function writeDraftNote(name: string, note: DraftNote): boolean {
   const text = JSON.stringify(note);
-  const isTaken = browserNotes.set(draftKey(name), text);
-  if (isTaken) tabNotes.drop(draftKey(name));
-  else tabNotes.set(draftKey(name), text);
+  const isTaken = browserStorage.set(draftKey(name), text);
+  if (isTaken) tabStorage.drop(draftKey(name));
+  else tabStorage.set(draftKey(name), text);
   return isTaken;
 }
 

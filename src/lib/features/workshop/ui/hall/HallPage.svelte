@@ -1,6 +1,6 @@
 <script lang="ts">
   import { ownAnswer, type HallView } from '#features/workshop/lessons/public-view.ts';
-  import type { HallVisit } from '#runtime/room/entry/hall-entry.ts';
+  import type { HallHandle } from '#runtime/room/entry/hall-entry.ts';
   import type { SignalingState } from '#runtime/room/entry/signaling-client.ts';
   import { roomName } from '#ui/base/addresses/room-name.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
@@ -23,7 +23,7 @@
 
   /** The screen of a guest in the hall: the wait for the start, a lesson, a cluster that plays freely, or the end. */
   interface Props {
-    readonly visit: HallVisit<HallView>;
+    readonly visit: HallHandle<HallView>;
     readonly inviteUrl: string;
     readonly signaling: SignalingState;
     /** A large screen without an own part. */

@@ -3,7 +3,7 @@
  * knows no lesson. Every call reads the browser's notes again: another tab may have changed them.
  */
 import * as v from 'valibot';
-import { browserNotes } from '#runtime/tab/storage/site-data.ts';
+import { browserStorage } from '#runtime/tab/storage/site-data.ts';
 
 const note = 'synod-progress';
 
@@ -35,12 +35,12 @@ export type Progress = v.InferOutput<typeof progressSchema>;
 
 /** Never throws. If the browser refuses storage, progress lasts as long as the page. */
 export function readProgress(): Progress {
-  const kept = v.safeParse(progressSchema, browserNotes.get(note));
+  const kept = v.safeParse(progressSchema, browserStorage.get(note));
   return kept.success ? kept.output : { done: [], bookmark: null };
 }
 
 function write(progress: Progress): void {
-  browserNotes.set(note, JSON.stringify(progress));
+  browserStorage.set(note, JSON.stringify(progress));
 }
 
 export function setBookmark(bookmark: Bookmark | null): void {

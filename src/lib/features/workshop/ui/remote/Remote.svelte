@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { RoomSession } from '#runtime/room/session.ts';
   import FreezeButton from '#ui/panels/facilitator/FreezeButton.svelte';
-  import type { Orders } from '#ui/panels/facilitator/orders.ts';
+  import type { FacilitatorActions } from '#ui/panels/facilitator/orders.ts';
   import { count } from '#ui/base/kit/words/amounts.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
@@ -24,7 +24,7 @@
     readonly screen: {
       readonly session: RoomSession;
       readonly lessons: RoomLessons;
-      readonly orders: Orders;
+      readonly orders: FacilitatorActions;
     };
     readonly header: RoomHeader;
     readonly hall: HallStatus;

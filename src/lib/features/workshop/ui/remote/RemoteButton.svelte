@@ -1,7 +1,7 @@
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity';
   import { invitationToRemote } from '#ui/base/addresses/room-name.ts';
-  import type { Orders } from '#ui/panels/facilitator/orders.ts';
+  import type { FacilitatorActions } from '#ui/panels/facilitator/orders.ts';
   import Sheet from '#ui/base/kit/Sheet.svelte';
   import { media } from '#ui/base/kit/styles/media.ts';
   import Text from '#ui/base/translation/Text.svelte';
@@ -12,7 +12,7 @@
   /** The way to a remote: the founder pairs a phone, and a deputy can use its own phone. */
   interface Props {
     readonly header: RoomHeader;
-    readonly actions: Pick<Orders, 'offerPairing' | 'confirmPairing' | 'endPairing'>;
+    readonly actions: Pick<FacilitatorActions, 'offerPairing' | 'confirmPairing' | 'endPairing'>;
     readonly lead: Lead;
     readonly quiet?: boolean;
   }

@@ -40,7 +40,7 @@ export async function saveWorkshop(
   records: readonly LessonRecord[],
   progress: Pick<SaveOptions, 'told' | 'signal'>,
 ): Promise<RunLine['missing']> {
-  const run = session.charter?.recorded
+  const run = session.roomConfig?.recorded
     ? await savedRun(session, { ...progress, anonymous: false })
     : null;
   const scenes = records.flatMap(({ results }) => results.flatMap(({ scene }) => scene ?? []));

@@ -16,12 +16,12 @@ import { type TraceBatch, traceBatchSchema } from '#runtime/host/trace-wire.ts';
 import type { Moderation } from '#runtime/room/moderation/moderation.ts';
 import type { ValueParts } from '#runtime/room/moderation/value-parts.ts';
 import type { WriterClaim, TextKind, Writers } from '#runtime/room/moderation/writers.ts';
-import type { SessionNews } from '#runtime/room/session-events.ts';
+import type { SessionEvent } from '#runtime/room/session-events.ts';
 import { keepText } from './kept.ts';
 import { declaredValues, mapForeignText } from './schema-walk.ts';
 import { textTag, valueTag } from './tags.ts';
 
-type StoreNews = Extract<SessionNews, { type: 'store' }>;
+type StoreNews = Extract<SessionEvent, { type: 'store' }>;
 
 /** The session that news comes from. */
 interface NewsSource {
@@ -59,7 +59,7 @@ export class Tagging {
    *
    * @throws if it is a trace and the session has no epoch
    */
-  news(news: SessionNews, { id, run }: NewsSource): SessionNews {
+  news(news: SessionEvent, { id, run }: NewsSource): SessionEvent {
     if (news.type === 'store') return this.#store(news);
     if (news.type === 'settled')
       return { ...news, result: this.data(resultSchema, news.result, id) };

@@ -11,7 +11,7 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import { cuts, type LinkFault } from '#runtime/controls/link-fault.ts';
 import { isLater, type LogicalMoment } from '#runtime/host/logical-clock.ts';
 import type { ShownEvent } from '#runtime/host/trace-wire.ts';
-import type { SessionNews } from '#runtime/room/session-events.ts';
+import type { SessionEvent } from '#runtime/room/session-events.ts';
 import { DeviceClock } from './device-clock.ts';
 
 /**
@@ -31,7 +31,7 @@ const waitingMax = 128;
 const instantMs = 0.001;
 
 /** News of one seat. */
-export type SeatNews = Extract<SessionNews, { type: 'steps' | 'machine' | 'faults' | 'store' }>;
+export type SeatNews = Extract<SessionEvent, { type: 'steps' | 'machine' | 'faults' | 'store' }>;
 
 export interface HeardTrace {
   readonly news: SeatNews;

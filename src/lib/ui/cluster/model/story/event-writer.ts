@@ -9,10 +9,10 @@ import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
 import type { LinkFault } from '#runtime/controls/link-fault.ts';
 import type { LinkStatus } from '#runtime/mesh/transport.ts';
 import { type Door, type SignedOrder, signerOf } from '#signaling/rules/authority.ts';
-import { otherSide, type Sides } from '#runtime/room/charter/charter.ts';
-import type { Adopted } from '#runtime/room/charter/charter-keeper.ts';
+import { otherSide, type Sides } from '#runtime/room/config/room-config.ts';
+import type { Adopted } from '#runtime/room/config/config-store.ts';
 import type { Genesis } from '#runtime/room/epoch/genesis.ts';
-import type { SessionNews } from '#runtime/room/session-events.ts';
+import type { SessionEvent } from '#runtime/room/session-events.ts';
 import type { Cut } from './causal-order.ts';
 import { declaredWords } from './verdicts.ts';
 import { placeWords, type ReportedFork } from '../forks.ts';
@@ -128,7 +128,7 @@ export class EventWriter {
 
   /** Tells declarations, convictions, doubtful claims and forks. */
   forensics(
-    news: Extract<SessionNews, { type: 'declared' | 'convicted' | 'doubt' | 'forked' }>,
+    news: Extract<SessionEvent, { type: 'declared' | 'convicted' | 'doubt' | 'forked' }>,
   ): void {
     switch (news.type) {
       case 'declared': {
@@ -233,20 +233,20 @@ export class EventWriter {
     if (state === 'up') this.#book.add(`Linked with ${name}${how}`, 'plain', [peer]);
   }
 
-  /** Tells if an epoch was undone by a charter that did not know it. Returns that sentence; empty if none was. */
-  lostEpoch({ before, charter }: Adopted): string {
+  /** Tells if an epoch was undone by a room config that did not know it. Returns that sentence; empty if none was. */
+  lostEpoch({ before, roomConfig }: Adopted): string {
     const ended = before?.genesis;
-    const goesOn = charter.genesis;
+    const goesOn = roomConfig.genesis;
     // Two facilitators may sign the same genesis, and one that waits again comes back with its disks.
     if (!ended || isSame(ended.genesis, goesOn?.genesis)) return '';
-    if (isSame({ ...ended.genesis, carried: null }, charter.next?.draft)) return '';
+    if (isSame({ ...ended.genesis, carried: null }, roomConfig.next?.draft)) return '';
     if (goesOn && goesOn.genesis.epoch > ended.genesis.epoch) return '';
     const loss = `Two facilitators gave orders at the same time, and epoch ${ended.genesis.epoch} was undone. What was written in it may be lost.`;
     this.#book.add(loss, 'warning', []);
     return loss;
   }
 
-  charter({ before, charter: after, order, orderBefore }: Adopted): void {
+  roomConfig({ before, roomConfig: after, order, orderBefore }: Adopted): void {
     const say = (text: string): void => {
       this.#book.add(`${this.#name(signerOf(order))} ${text}`, 'room', []);
     };

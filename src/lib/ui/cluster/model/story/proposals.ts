@@ -18,7 +18,7 @@ import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
 import type { ProvedFork } from '#runtime/room/accountability/evidence-archive.ts';
 import { isBacked, ownReplica } from '#runtime/room/witnesses.ts';
 import type { Speakers } from './speakers.ts';
-import type { Notes } from '#runtime/platform/platform.ts';
+import type { KeyValueStorage } from '#runtime/platform/platform.ts';
 
 interface Report {
   /** Its commands in short; empty if it has none. */
@@ -62,7 +62,7 @@ export class Proposals {
   }
 
   /** Evidence comes back after a reload, but old summaries do not. So the tab keeps its reports in this note. */
-  keepIn(notes: Notes, note: string): void {
+  keepIn(notes: KeyValueStorage, note: string): void {
     this.#keep = (text) => void notes.set(note, text);
     const kept = v.safeParse(noteSchema, notes.get(note));
     if (kept.success) this.#named = kept.output;

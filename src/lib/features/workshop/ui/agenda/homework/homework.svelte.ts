@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import { withoutNotes, type Agenda } from '#features/workshop/lessons/agenda.ts';
-import { browserNotes } from '#runtime/tab/storage/site-data.ts';
+import { browserStorage } from '#runtime/tab/storage/site-data.ts';
 
 const number = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
@@ -53,7 +53,7 @@ export class Homework {
     this.#note = `synod-homework/${sha256Hex(JSON.stringify(withoutNotes(agenda))).slice(0, 16)}`;
     const kept = v.safeParse(
       v.pipe(v.string(), v.parseJson(), standingSchema),
-      browserNotes.get(this.#note),
+      browserStorage.get(this.#note),
     );
     if (kept.success) this.standing = kept.output;
   }
@@ -70,7 +70,7 @@ export class Homework {
 
   change(part: Partial<HomeworkStanding>): void {
     this.standing = { ...this.standing, ...part };
-    browserNotes.set(this.#note, JSON.stringify(this.standing));
+    browserStorage.set(this.#note, JSON.stringify(this.standing));
   }
 
   /** Forgets all answers. */

@@ -5,7 +5,7 @@ import {
   agendaVersionProblem,
   type Agenda,
 } from '#features/workshop/lessons/agenda.ts';
-import { browserNotes, tabNotes } from '#runtime/tab/storage/site-data.ts';
+import { browserStorage, tabStorage } from '#runtime/tab/storage/site-data.ts';
 
 const prefix = 'synod-agenda/';
 const readyNote = 'synod-agenda-ready';
@@ -30,7 +30,7 @@ const noteSchema = v.pipe(
 
 /** `null` if there is none with this id. */
 export function keptAgenda(id: string): KeptAgenda | null {
-  const parsed = v.safeParse(noteSchema, browserNotes.get(prefix + id));
+  const parsed = v.safeParse(noteSchema, browserStorage.get(prefix + id));
   return parsed.success ? { ...parsed.output, id } : null;
 }
 
@@ -38,12 +38,12 @@ const anyVersionNoteSchema = v.pipe(v.string(), v.parseJson(), v.object({ agenda
 
 /** One sentence if the agenda with this id has another version; else `null`. */
 export function keptAgendaProblem(id: string): string | null {
-  const parsed = v.safeParse(anyVersionNoteSchema, browserNotes.get(prefix + id));
+  const parsed = v.safeParse(anyVersionNoteSchema, browserStorage.get(prefix + id));
   return parsed.success ? agendaVersionProblem(parsed.output.agenda) : null;
 }
 
 function keptIds(): string[] {
-  const keys = new Set(browserNotes.keys().filter((key) => key.startsWith(prefix)));
+  const keys = new Set(browserStorage.keys().filter((key) => key.startsWith(prefix)));
   return [...keys].map((key) => key.slice(prefix.length));
 }
 
@@ -59,7 +59,7 @@ export const keptAgendaProblems = (): readonly string[] =>
 
 /** Returns whether the browser has stored it. If not, it lasts as long as the page. */
 export const keepAgenda = (id: string, { agenda, isForeign }: OpenedAgenda): boolean =>
-  browserNotes.set(prefix + id, JSON.stringify({ agenda, isForeign, changedAt: Date.now() }));
+  browserStorage.set(prefix + id, JSON.stringify({ agenda, isForeign, changedAt: Date.now() }));
 
 /** Keeps it as a new one, and returns the address of its editor. */
 export function addAgenda(opened: OpenedAgenda): string {
@@ -68,17 +68,17 @@ export function addAgenda(opened: OpenedAgenda): string {
   return editorAddress(id);
 }
 
-export const dropAgenda = (id: string): void => browserNotes.drop(prefix + id);
+export const dropAgenda = (id: string): void => browserStorage.drop(prefix + id);
 
 export const editorAddress = (id: string): string => `#/agendas/${id}`;
 
 /** The agenda that this tab takes into its next room; `null` if there is none. */
 export function readyAgenda(): OpenedAgenda | null {
-  const parsed = v.safeParse(noteSchema, tabNotes.get(readyNote));
+  const parsed = v.safeParse(noteSchema, tabStorage.get(readyNote));
   return parsed.success ? parsed.output : null;
 }
 
 export function setReadyAgenda(opened: OpenedAgenda | null): void {
-  if (opened) tabNotes.set(readyNote, JSON.stringify(opened));
-  else tabNotes.drop(readyNote);
+  if (opened) tabStorage.set(readyNote, JSON.stringify(opened));
+  else tabStorage.drop(readyNote);
 }

@@ -14,7 +14,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import { codeSchema } from '#signaling/rules/messages.ts';
 import type { Clock } from '#runtime/tab/clock.ts';
-import type { CharterKeeper } from './charter-keeper.ts';
+import type { RoomConfigStore } from './config-store.ts';
 import { drawRoomCode, randomBelowOf } from '../epoch/draw.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 
@@ -58,7 +58,7 @@ export interface PairingOptions {
   readonly self: MemberId;
   readonly founder: MemberId;
   readonly clock: Pick<Clock, 'now'>;
-  readonly keeper: Pick<CharterKeeper, 'facilitators' | 'delegate'>;
+  readonly configStore: Pick<RoomConfigStore, 'facilitators' | 'delegate'>;
   readonly say: (to: MemberId, message: PairingMessage) => void;
   readonly changed: () => void;
 }
@@ -89,13 +89,13 @@ export class Pairing {
     const state = this.#state;
     if (state.step !== 'confirming') return;
     this.#become({ step: 'idle' });
-    await this.#options.keeper.delegate((deputies) => [...deputies, state.device]);
+    await this.#options.configStore.delegate((deputies) => [...deputies, state.device]);
   }
 
   /** Guests only: sends the code from the founder's screen. */
   ask(code: string): void {
-    const { self, keeper } = this.#options;
-    if (keeper.facilitators.includes(self)) return;
+    const { self, configStore } = this.#options;
+    if (configStore.facilitators.includes(self)) return;
     this.#become({ step: 'asking', code });
     this.look();
   }
@@ -113,7 +113,7 @@ export class Pairing {
 
   /** To be called every second or two. */
   look(): void {
-    const { self, founder, clock, keeper, say } = this.#options;
+    const { self, founder, clock, configStore, say } = this.#options;
     const state = this.#state;
     const ageMs = clock.now() - this.#since;
     switch (state.step) {
@@ -126,7 +126,7 @@ export class Pairing {
         if (ageMs >= askingMsMax) return this.#become({ step: 'unanswered' });
         return say(founder, { type: 'pairRequest', code: state.code });
       case 'comparing':
-        if (keeper.facilitators.includes(self)) return this.#become({ step: 'idle' });
+        if (configStore.facilitators.includes(self)) return this.#become({ step: 'idle' });
         if (ageMs >= pairingMsMax) this.#become({ step: 'unanswered' });
         return;
       default:

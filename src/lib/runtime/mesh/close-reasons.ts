@@ -29,4 +29,4 @@ export const farewells = [
   'malformed proof',
   'it went to the hall',
 ] as const;
-export type Farewell = (typeof farewells)[number];
+export type CloseReason = (typeof farewells)[number];

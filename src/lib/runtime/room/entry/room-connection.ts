@@ -4,13 +4,13 @@
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { HallContent, HallContentSchemas } from '#runtime/hall/content.ts';
-import type { Farewell } from '#runtime/mesh/farewells.ts';
+import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
 import { HallEntry, type EntryEvent } from './hall-entry.ts';
 import { keepRoomRecord, roomRecordOf } from './room-record.ts';
 import type { TabSession, TabSessionOptions } from './tab-session.ts';
 import type { MemberPlatform, PagePlatform } from '#runtime/platform/platform.ts';
 
-export interface StayOptions<View extends HallContent> extends Omit<
+export interface RoomConnectionOptions<View extends HallContent> extends Omit<
   TabSessionOptions,
   'platform' | 'activities'
 > {
@@ -26,14 +26,14 @@ export interface StayOptions<View extends HallContent> extends Omit<
   } | null>;
 }
 
-export class Stay<View extends HallContent = HallContent> {
-  readonly #options: StayOptions<View>;
+export class RoomConnection<View extends HallContent = HallContent> {
+  readonly #options: RoomConnectionOptions<View>;
   readonly #tell: (news: EntryEvent<View>) => void;
   /** `null` while the tab moves. */
   #side: TabSession | HallEntry<View> | null = null;
   #hasLeft = false;
 
-  constructor(options: StayOptions<View>, tell: (news: EntryEvent<View>) => void) {
+  constructor(options: RoomConnectionOptions<View>, tell: (news: EntryEvent<View>) => void) {
     this.#options = options;
     this.#tell = tell;
   }
@@ -58,7 +58,7 @@ export class Stay<View extends HallContent = HallContent> {
   }
 
   /** Leaves the room, or gives up entering it, and gives the seat back. */
-  leave(reason: Farewell): void {
+  leave(reason: CloseReason): void {
     if (this.#hasLeft) return;
     this.#hasLeft = true;
     this.#side?.leave(reason);

@@ -1,11 +1,11 @@
-/** The orders of a room's facilitators. Each is a new charter. In the tab of a guest they do nothing. */
+/** The orders of a room's facilitators. Each is a new room config. In the tab of a guest they do nothing. */
 import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { withSwitch } from '#protocols/shared/contract/switches.ts';
 import type { PaceChoice } from '#protocols/shared/contract/timing.ts';
 import type { Door } from '#signaling/rules/authority.ts';
 import { configOf, withConfig, type Activity, type ConfigChange } from '../activity.ts';
-import { countAfter, type Charter, type Sides } from './charter.ts';
+import { countAfter, type RoomConfig, type Sides } from './room-config.ts';
 import { EpochChanger } from './epoch-changer.ts';
 import { drawNames, type Moderate, moderatedMax } from '../moderation/orders.ts';
 import { linkedMax, roomNow } from '../relays/relays.ts';
@@ -45,7 +45,7 @@ export class Facilitator {
 
   /** Founder only: `member` may give all orders from now on, but cannot remove a facilitator or delegate. */
   delegate(member: MemberId): Promise<void> {
-    return this.#session.keeper.delegate((deputies) => [...deputies, member]);
+    return this.#session.configStore.delegate((deputies) => [...deputies, member]);
   }
 
   /**
@@ -53,10 +53,10 @@ export class Facilitator {
    * bots that have a seat stay until the next epoch, because the quorum may need them.
    */
   async withdraw(deputy: MemberId): Promise<void> {
-    const { keeper, run, founder } = this.#session;
+    const { configStore, run, founder } = this.#session;
     if (deputy === founder) return;
     const seated = run?.membership.members ?? [];
-    await keeper.delegate(
+    await configStore.delegate(
       (deputies) => deputies.filter((id) => id !== deputy),
       ({ bots }) => ({ bots: bots.filter(({ id, tab }) => tab !== deputy || seated.includes(id)) }),
     );
@@ -64,7 +64,7 @@ export class Facilitator {
 
   /** `change` is called again if another facilitator's order came between, so it must have no effects. */
   changeDoor(change: (before: Door) => Door): Promise<void> {
-    return this.#session.keeper.orderDoor(change);
+    return this.#session.configStore.orderDoor(change);
   }
 
   setProfile(profile: PaceChoice): Promise<void> {
@@ -108,9 +108,9 @@ export class Facilitator {
   ): Promise<void> {
     const split = groups && this.#splitInto(groups);
     return this.#order((before) => {
-      const charter = split ? this.#withSplit(before, split) : before;
-      const config = change(configOf(charter, activity));
-      return { ...charter, activities: withConfig(charter.activities, activity, config) };
+      const roomConfig = split ? this.#withSplit(before, split) : before;
+      const config = change(configOf(roomConfig, activity));
+      return { ...roomConfig, activities: withConfig(roomConfig.activities, activity, config) };
     });
   }
 
@@ -146,20 +146,20 @@ export class Facilitator {
   /** Sends all drawn members to the rooms of their groups. The first member of each group runs its room. */
   split(groups: Groups): Promise<void> {
     const split = this.#splitInto(groups);
-    return this.#order((charter) => this.#withSplit(charter, split));
+    return this.#order((roomConfig) => this.#withSplit(roomConfig, split));
   }
 
   /** Names the big room of this group. */
-  setHome(home: NonNullable<Charter['home']>): Promise<void> {
+  setHome(home: NonNullable<RoomConfig['home']>): Promise<void> {
     return this.#order(() => ({ home }));
   }
 
   /** Calls everybody back to this room. */
   callBack(): Promise<void> {
-    return this.#order((charter) => this.#withSplit(charter, null));
+    return this.#order((roomConfig) => this.#withSplit(roomConfig, null));
   }
 
-  #splitInto(groups: Groups): Charter['split'] {
+  #splitInto(groups: Groups): RoomConfig['split'] {
     const drawn = groups.flatMap((members) =>
       members[0] ? [{ code: this.#codeFor(members[0].id as MemberId), members: [...members] }] : [],
     );
@@ -167,11 +167,11 @@ export class Facilitator {
   }
 
   /** The activities of the earlier groups end. */
-  #withSplit(charter: Charter, split: Charter['split']): Charter {
+  #withSplit(roomConfig: RoomConfig, split: RoomConfig['split']): RoomConfig {
     const activities = this.#session.options.activities
       .filter(({ scope }) => scope === 'groups')
-      .reduce((configs, ended) => withConfig(configs, ended, null), charter.activities);
-    return { ...charter, split, activities };
+      .reduce((configs, ended) => withConfig(configs, ended, null), roomConfig.activities);
+    return { ...roomConfig, split, activities };
   }
 
   /**
@@ -179,17 +179,17 @@ export class Facilitator {
    * back, and links should not be made and dropped for each of them.
    */
   #relayWhenMany(): void {
-    const { charter } = this.#session;
-    if (this.#relays || !charter || charter.relayed) return;
+    const { roomConfig } = this.#session;
+    if (this.#relays || !roomConfig || roomConfig.relayed) return;
     if (roomNow(this.#session).present.length <= linkedMax) return;
     this.#relays = true;
     void this.#order(() => ({ relayed: true }));
   }
 
-  /** Two newcomers may draw the same name. The charter says who was first, so that all screens agree. */
+  /** Two newcomers may draw the same name. The room config says who was first, so that all screens agree. */
   #drawForNewcomers(): void {
-    const { charter, members } = this.#session;
-    const drawn = new Set(charter?.moderation.drawn);
+    const { roomConfig, members } = this.#session;
+    const drawn = new Set(roomConfig?.moderation.drawn);
     if (drawn.size === 0 || drawn.size >= moderatedMax || this.#isDrawing) return;
     const people = members.present().map(({ id }) => id);
     if (people.every((id) => drawn.has(id))) return;
@@ -198,7 +198,7 @@ export class Facilitator {
     void drawing.finally(() => (this.#isDrawing = false));
   }
 
-  #order(change: (charter: Charter) => Partial<Charter>): Promise<void> {
-    return this.#session.keeper.order(change);
+  #order(change: (roomConfig: RoomConfig) => Partial<RoomConfig>): Promise<void> {
+    return this.#session.configStore.order(change);
   }
 }

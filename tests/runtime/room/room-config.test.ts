@@ -1,7 +1,7 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { charterProblem, signGenesis } from '#runtime/room/charter/charter.ts';
+import { roomConfigProblem, signGenesis } from '#runtime/room/config/room-config.ts';
 import {
   clusterOf,
   genesisDigest,
@@ -53,21 +53,21 @@ test('a page whose protocol is older or newer than the epoch says so', () => {
   expect(problem(version + 1)).toMatch(/^This epoch runs a newer Raft/);
 });
 
-describe('a charter', () => {
+describe('a room config', () => {
   test('of the facilitator is valid', async () => {
-    expect(await charterProblem(await signed(), named)).toBeNull();
+    expect(await roomConfigProblem(await signed(), named)).toBeNull();
   });
 
   test('of another room is not', async () => {
-    expect(await charterProblem(await signed(), { ...named, code: 'AAAAAA' })).toContain(
+    expect(await roomConfigProblem(await signed(), { ...named, code: 'AAAAAA' })).toContain(
       'another room',
     );
   });
 
   test('that was changed after it was signed is not', async () => {
     const honest = await signed();
-    const forged = { ...honest, charter: { ...honest.charter, frozen: 7 } };
-    expect(await charterProblem(forged, named)).toContain('did not write');
+    const forged = { ...honest, roomConfig: { ...honest.roomConfig, frozen: 7 } };
+    expect(await roomConfigProblem(forged, named)).toContain('did not write');
   });
 
   test('whose genesis has a false signature is not', async () => {
@@ -78,12 +78,12 @@ describe('a charter', () => {
       { genesis: claimed },
       await createSigner(browserThread, ana),
     );
-    expect(await charterProblem(mixed, named)).toContain('genesis with a false signature');
+    expect(await roomConfigProblem(mixed, named)).toContain('genesis with a false signature');
   });
 
   test("whose roster gives somebody's seat to another key is not", async () => {
     const stolen = { ...seat(ana, 'Ana'), publicKey: bytesToHex(ben.publicKey) };
-    expect(await charterProblem(await signed({ roster: [stolen] }), named)).toContain(
+    expect(await roomConfigProblem(await signed({ roster: [stolen] }), named)).toContain(
       'roster whose ids',
     );
   });

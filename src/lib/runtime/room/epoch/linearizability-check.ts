@@ -18,11 +18,11 @@ import { jointHistory } from './joint-history.ts';
 import type { HistoryMessage } from '../messages.ts';
 import type { MemberPlatform } from '#runtime/platform/platform.ts';
 
-export type InquiryProgress =
+export type LinearizabilityProgress =
   | { readonly step: 'gathering'; readonly answered: number; readonly members: number }
   | { readonly step: 'checking'; readonly checked: number; readonly keys: number };
 
-export interface InquiryResult extends Omit<RoomHistory, 'histories'> {
+export interface LinearizabilityResult extends Omit<RoomHistory, 'histories'> {
   readonly verdict: HistoryVerdict;
   /** The members that were asked for their histories. This tab cannot know whether those are true and complete. */
   readonly asked: readonly MemberId[];
@@ -39,20 +39,20 @@ const stateMsMax = 10_000;
 const why = 'nobody here has the state that this epoch began with';
 const nobodyKnows = { verdict: { verdict: 'unknown', key: '', why }, keys: 0 } as const;
 
-type InquiryParts = Pick<RoomSession, 'router' | 'members' | 'bases'>;
+type LinearizabilityCheckParts = Pick<RoomSession, 'router' | 'members' | 'bases'>;
 
-export class Inquiry {
+export class LinearizabilityCheck {
   /** The clients whose commands this tab's replica has executed. */
   executed: readonly ClientId[] = [];
   readonly #platform: MemberPlatform;
   readonly #self: MemberId;
-  readonly #room: InquiryParts;
+  readonly #room: LinearizabilityCheckParts;
   readonly #run: EpochRun;
   readonly #histories: Histories;
 
   constructor(
     self: MemberId,
-    room: InquiryParts,
+    room: LinearizabilityCheckParts,
     run: EpochRun,
     { platform, clock }: { readonly platform: MemberPlatform; readonly clock: Clock },
   ) {
@@ -80,8 +80,8 @@ export class Inquiry {
   /** @param judged the read modes that should be linearizable */
   async ask(
     judged: ReadonlySet<Served>,
-    told: (progress: InquiryProgress) => void,
-  ): Promise<InquiryResult> {
+    told: (progress: LinearizabilityProgress) => void,
+  ): Promise<LinearizabilityResult> {
     const members = this.#room.members.present().flatMap(({ id }) => (id === this.#self ? [] : id));
     const gathering = (answered: number) =>
       told({ step: 'gathering', answered, members: members.length });

@@ -1,5 +1,5 @@
 /**
- * The room's charter: everything that the facilitators have ordered, as one statement. Each order signs a new charter.
+ * The room's config: everything that the facilitators have ordered, as one statement. Each order signs a new room config.
  * Members follow the newest one and pass it on to everybody they meet. So no order can get lost, and a latecomer needs
  * only one message. The order proves its signer's right, and says who may enter (signaling/rules/authority.ts).
  */
@@ -66,7 +66,7 @@ export type SignedGenesis = v.InferOutput<typeof signedGenesisSchema>;
 const nextEpochSchema = v.strictObject({
   /** Its genesis, except for `carried`. So every facilitator who sees the end signs the same one. */
   draft: genesisSchema,
-  /** The seats that are bots. One that the charter no longer lists was removed. */
+  /** The seats that are bots. One that the room config no longer lists was removed. */
   bots: v.pipe(v.array(replicaIdSchema), v.maxLength(botsMax)),
   /** The members who go to the hall when it begins. */
   toHall: v.pipe(v.array(replicaIdSchema), v.maxLength(authorityLimits.hallMembersMax)),
@@ -77,7 +77,7 @@ export type NextEpoch = v.InferOutput<typeof nextEpochSchema>;
 export const botNameSchema = v.pipe(v.string(), v.regex(/^Bot \d{1,3}$/));
 
 /** All fields but `activities`, whose schema depends on the room's list. */
-const charterEntries = {
+const roomConfigEntries = {
   version: v.literal(8),
   room: roomFieldSchema,
   /** Settings of the next epoch, shown in the lobby. */
@@ -117,18 +117,18 @@ const charterEntries = {
   /** Only in the room of a group: the big room, for those who came here without it. */
   home: v.exactOptional(v.strictObject({ code: codeSchema, founder: replicaIdSchema })),
   moderation: moderationSchema,
-  /** How many changes of each facilitator this charter contains. So each can see that one of its own is missing. */
+  /** How many changes of each facilitator this room config contains. So each can see that one of its own is missing. */
   changes: v.pipe(
     v.array(v.strictObject({ by: replicaIdSchema, count: integerSchema })),
     v.maxLength(1 + authorityLimits.deputiesMax),
   ),
 };
-export type Charter = SignedCharter['charter'];
+export type RoomConfig = SignedRoomConfig['roomConfig'];
 
-/** The value after `count`, for the counters of a charter. It wraps, so that no deputy can use the numbers up. */
+/** The value after `count`, for the counters of a room config. It wraps, so that no deputy can use the numbers up. */
 export const countAfter = (count: number): number => (count < 2 ** 32 ? count + 1 : 1);
 
-export type Sides = NonNullable<Charter['partition']>;
+export type Sides = NonNullable<RoomConfig['partition']>;
 
 /** The members that a partition keeps from `member`. Watchers are on no side, so they hear both. */
 export function otherSide(sides: Sides | null, member: MemberId): readonly MemberId[] {
@@ -136,16 +136,19 @@ export function otherSide(sides: Sides | null, member: MemberId): readonly Membe
   return left.includes(member) ? right : right.includes(member) ? left : [];
 }
 
-/** The schema of a signed charter in a room with these activities. */
-export const signedCharterSchemaOf = (activities: readonly Activity[]) =>
+/** The schema of a signed room config in a room with these activities. */
+export const signedRoomConfigSchemaOf = (activities: readonly Activity[]) =>
   v.strictObject({
-    charter: v.strictObject({ ...charterEntries, activities: activityConfigsSchemaOf(activities) }),
+    roomConfig: v.strictObject({
+      ...roomConfigEntries,
+      activities: activityConfigsSchemaOf(activities),
+    }),
     order: orderSchema,
   });
-export type SignedCharter = v.InferOutput<ReturnType<typeof signedCharterSchemaOf>>;
+export type SignedRoomConfig = v.InferOutput<ReturnType<typeof signedRoomConfigSchemaOf>>;
 
-/** The charter of a room that has just been opened. */
-export function firstCharter(room: string): Charter {
+/** The room config of a room that has just been opened. */
+export function initialRoomConfig(room: string): RoomConfig {
   return {
     version: 8,
     room,
@@ -170,20 +173,23 @@ export function firstCharter(room: string): Charter {
   };
 }
 
-const digestOf = (charter: Charter): string => sha256Hex(canonical(charter));
+const digestOf = (roomConfig: RoomConfig): string => sha256Hex(canonical(roomConfig));
 
 export const textSignerOf = (signer: HelloSigner): TextSigner => ({
   publicKey: bytesToHex(signer.publicKey),
   sign: async (text) => bytesToHex(await signer.sign(utf8ToBytes(text))),
 });
 
-export async function signCharter(
-  charter: Charter,
+export async function signRoomConfig(
+  roomConfig: RoomConfig,
   terms: Pick<SignedOrder, 'delegation' | 'number' | 'door'>,
   signer: HelloSigner,
-): Promise<SignedCharter> {
-  const order = await signOrder({ ...terms, charter: digestOf(charter) }, textSignerOf(signer));
-  return { charter, order };
+): Promise<SignedRoomConfig> {
+  const order = await signOrder(
+    { ...terms, roomConfig: digestOf(roomConfig) },
+    textSignerOf(signer),
+  );
+  return { roomConfig, order };
 }
 
 export async function signGenesis(genesis: Genesis, signer: HelloSigner): Promise<SignedGenesis> {
@@ -221,34 +227,37 @@ export async function signedOrderProblem(
 
 /**
  * Why `signed` does not hold in this room, in words, or `null`. Only a facilitator can cause the dear checks of a
- * roster. `known`: a charter that has passed them.
+ * roster. `known`: a room config that has passed them.
  */
-export async function charterProblem(
-  { charter, order }: SignedCharter,
+export async function roomConfigProblem(
+  { roomConfig, order }: SignedRoomConfig,
   room: RoomChecker,
-  known: Charter | null = null,
+  known: RoomConfig | null = null,
 ): Promise<string | null> {
   const problem = await signedOrderProblem(order, room);
   if (problem) return problem;
-  if (digestOf(charter) !== order.charter) return 'a charter that its facilitator did not write';
-  if (charter.room !== room.code) return 'a charter of another room';
+  if (digestOf(roomConfig) !== order.roomConfig)
+    return 'a room config that its facilitator did not write';
+  if (roomConfig.room !== room.code) return 'a room config of another room';
   // The links to a bot go through its tab, which could then keep that facilitator from everybody.
-  if (charter.bots.some(({ id }) => facilitatorsOf(order).includes(id))) {
-    return 'a charter that calls a facilitator a bot';
+  if (roomConfig.bots.some(({ id }) => facilitatorsOf(order).includes(id))) {
+    return 'a room config that calls a facilitator a bot';
   }
-  return (await genesisProblem(charter, known, room)) ?? nextEpochProblem(charter, known, room);
+  return (
+    (await genesisProblem(roomConfig, known, room)) ?? nextEpochProblem(roomConfig, known, room)
+  );
 }
 
 async function genesisProblem(
-  charter: Charter,
-  known: Charter | null,
+  roomConfig: RoomConfig,
+  known: RoomConfig | null,
   checker: RoomChecker,
 ): Promise<string | null> {
-  if (!charter.genesis || canonical(charter.genesis) === canonical(known?.genesis ?? null)) {
+  if (!roomConfig.genesis || canonical(roomConfig.genesis) === canonical(known?.genesis ?? null)) {
     return null;
   }
-  const { genesis, publicKey, signature } = charter.genesis;
-  if (genesis.room !== charter.room) return "another room's genesis";
+  const { genesis, publicKey, signature } = roomConfig.genesis;
+  if (genesis.room !== roomConfig.room) return "another room's genesis";
   const isGood = await isSigned({ publicKey, text: genesisText(genesis), signature }, checker);
   return isGood
     ? rosterKeysProblem(genesis.roster, known, checker)
@@ -257,8 +266,8 @@ async function genesisProblem(
 
 /** Other facilitators sign the draft as it is, so it must pass the checks of a genesis. */
 async function nextEpochProblem(
-  { room, genesis, next }: Charter,
-  known: Charter | null,
+  { room, genesis, next }: RoomConfig,
+  known: RoomConfig | null,
   checker: RoomChecker,
 ): Promise<string | null> {
   if (!next) return null;
@@ -277,7 +286,7 @@ const isSigned = (
 
 async function rosterKeysProblem(
   roster: readonly RosterSeat[],
-  known: Charter | null,
+  known: RoomConfig | null,
   { platform }: RoomChecker,
 ): Promise<string | null> {
   if (isSame(roster, known?.next?.draft.roster)) return null;

@@ -1,22 +1,22 @@
-/** How orders change the epoch that waits in a charter. The keeper may repeat a change, so these have no effects. */
+/** How orders change the epoch that waits in a room config. The keeper may repeat a change, so these have no effects. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { Door } from '#signaling/rules/authority.ts';
 import { deal } from '#runtime/host/crypto/threshold-bls.ts';
 import { type Genesis, isSamePlan, rosterProblem, type RosterSeat } from '../epoch/genesis.ts';
-import type { Charter, NextEpoch, SignedGenesis } from './charter.ts';
+import type { RoomConfig, NextEpoch, SignedGenesis } from './room-config.ts';
 import { broughtMax, withHall } from './door.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 
-export interface CharterAndDoor {
-  readonly charter: Charter;
+export interface RoomConfigAndDoor {
+  readonly roomConfig: RoomConfig;
   readonly door: Door;
 }
 
-/** Whether `charter` has this epoch as the running one; `null` stands for the lobby. */
-export const hasGenesis = (charter: Charter, genesis: Genesis | null): boolean =>
-  isSame(charter.genesis?.genesis ?? null, genesis);
+/** Whether `roomConfig` has this epoch as the running one; `null` stands for the lobby. */
+export const hasGenesis = (roomConfig: RoomConfig, genesis: Genesis | null): boolean =>
+  isSame(roomConfig.genesis?.genesis ?? null, genesis);
 
 /** The field of a genesis with new threshold keys for `roster`, if the protocol needs them. */
 export function dealFor(
@@ -40,12 +40,12 @@ const hasSeat = ({ roster }: Genesis, member: MemberId): boolean =>
  * `next` replaces the epoch that waits. An equal plan keeps its draft, which another facilitator may be signing. A
  * freeze ends, because a frozen cluster cannot commit its `stop`.
  */
-export function withNext(charter: Charter, next: NextEpoch): Charter {
-  const waiting = charter.next;
+export function withNext(roomConfig: RoomConfig, next: NextEpoch): RoomConfig {
+  const waiting = roomConfig.next;
   const kept = waiting && isSamePlan(waiting.draft, next.draft) ? waiting : next;
   const leaving = new Set([...(waiting?.toHall ?? []), ...next.toHall]);
   const toHall = [...leaving].filter((id) => !hasSeat(next.draft, id)).slice(-broughtMax);
-  return { ...charter, next: { ...kept, toHall }, frozen: null, byHand: false };
+  return { ...roomConfig, next: { ...kept, toHall }, frozen: null, byHand: false };
 }
 
 /**
@@ -55,7 +55,7 @@ export function withNext(charter: Charter, next: NextEpoch): Charter {
 export function withoutRemoved(
   next: NextEpoch,
   removed: readonly MemberId[],
-  bots: Charter['bots'],
+  bots: RoomConfig['bots'],
   randomBytes: Platform['randomBytes'],
 ): NextEpoch {
   const { protocol, switches } = next.draft;
@@ -75,19 +75,19 @@ export function withoutRemoved(
  * @param self the facilitator who writes this order; the bots of other tabs stay only if they have a seat
  */
 export function withEpoch(
-  { charter, door }: CharterAndDoor,
+  { roomConfig, door }: RoomConfigAndDoor,
   signed: SignedGenesis,
   self: MemberId,
   toHall: readonly MemberId[],
-): CharterAndDoor {
+): RoomConfigAndDoor {
   const { genesis } = signed;
   const { protocol, profile, switches } = genesis;
-  const bots = charter.bots.filter(({ id, tab }) => tab === self || hasSeat(genesis, id));
+  const bots = roomConfig.bots.filter(({ id, tab }) => tab === self || hasSeat(genesis, id));
   const ended = { next: null, frozen: null, byHand: false, partition: null };
-  const leaving = [...(charter.next?.toHall ?? []), ...toHall];
+  const leaving = [...(roomConfig.next?.toHall ?? []), ...toHall];
   const members = door.hall?.members.filter((id) => hasSeat(genesis, id) || !leaving.includes(id));
   return {
-    charter: { ...charter, genesis: signed, protocol, profile, switches, bots, ...ended },
+    roomConfig: { ...roomConfig, genesis: signed, protocol, profile, switches, bots, ...ended },
     door: withHall(door, members ?? null),
   };
 }

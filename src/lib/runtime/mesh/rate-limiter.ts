@@ -2,7 +2,7 @@
  * A rate limit in units of time (the generic cell rate algorithm). Each use costs the milliseconds that it would take
  * at the allowed rate, and a user may be `burstMs` ahead of the clock.
  */
-export class Allowance {
+export class RateLimiter {
   readonly #burstMs: number;
   #paidUntil = -Infinity;
 

@@ -2,17 +2,17 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import {
-  type Charter,
-  signCharter,
-  type SignedCharter,
+  type RoomConfig,
+  signRoomConfig,
+  type SignedRoomConfig,
   textSignerOf,
-} from '#runtime/room/charter/charter.ts';
+} from '#runtime/room/config/room-config.ts';
 import {
   type Adopted,
-  CharterKeeper,
-  type CharterKeeperOptions,
+  RoomConfigStore,
+  type RoomConfigStoreOptions,
   repeatedWithinMs,
-} from '#runtime/room/charter/charter-keeper.ts';
+} from '#runtime/room/config/config-store.ts';
 import {
   admissionOf,
   authorityLimits,
@@ -32,20 +32,20 @@ const cleo = newKeys();
 const eve = newKeys();
 let clock: ManualClock;
 /** Ana is the founder, Ben a deputy, Cleo an honest guest. Eve signs by hand. */
-let founder: CharterKeeper;
-let deputy: CharterKeeper;
-let guest: CharterKeeper;
+let founder: RoomConfigStore;
+let deputy: RoomConfigStore;
+let guest: RoomConfigStore;
 
 interface Hooks {
   readonly put?: () => unknown;
   readonly adopted?: (news: Adopted) => void;
 }
 
-function keeperOf(keys: Keys, { put, adopted }: Hooks = {}): CharterKeeper {
+function configStoreOf(keys: Keys, { put, adopted }: Hooks = {}): RoomConfigStore {
   const seat = { id: keys.id, signer: keys, put: put ?? (() => undefined) };
-  return new CharterKeeper({
+  return new RoomConfigStore({
     platform: browserThread,
-    seat: seat as unknown as CharterKeeperOptions['seat'],
+    seat: seat as unknown as RoomConfigStoreOptions['seat'],
     code,
     founder: ana.id,
     clock,
@@ -55,9 +55,10 @@ function keeperOf(keys: Keys, { put, adopted }: Hooks = {}): CharterKeeper {
   });
 }
 
-const newestOf = (keeper: CharterKeeper): SignedCharter => keeper.newest as SignedCharter;
+const newestOf = (configStore: RoomConfigStore): SignedRoomConfig =>
+  configStore.newest as SignedRoomConfig;
 
-/** Passes charters on until all three follow the same one. */
+/** Passes room configs on until all three follow the same one. */
 async function spread(): Promise<void> {
   const all = [founder, deputy, guest];
   do {
@@ -65,23 +66,23 @@ async function spread(): Promise<void> {
       for (const to of all) if (from.newest) expect(await to.offer(from.newest)).toBeNull();
     }
     // An order without a change waits for the earlier ones, and writes nothing.
-    for (const keeper of all) await keeper.order(() => ({}));
-  } while (all.some((keeper) => keeper.newest !== founder.newest));
+    for (const configStore of all) await configStore.order(() => ({}));
+  } while (all.some((configStore) => configStore.newest !== founder.newest));
 }
 
-/** The room's next charter, with whatever `keys` put into it. */
+/** The room's next room config, with whatever `keys` put into it. */
 function signedBy(
   keys: Keys,
   terms: Partial<Pick<SignedOrder, 'delegation' | 'number' | 'door'>> = {},
-  change: Partial<Charter> = { frozen: 666 },
-): Promise<SignedCharter> {
-  const { charter, order } = newestOf(guest);
+  change: Partial<RoomConfig> = { frozen: 666 },
+): Promise<SignedRoomConfig> {
+  const { roomConfig, order } = newestOf(guest);
   const { delegation, number, door } = order;
   const next = { delegation, number: number + 1, door, ...terms };
-  return signCharter({ ...charter, ...change }, next, keys);
+  return signRoomConfig({ ...roomConfig, ...change }, next, keys);
 }
 
-async function expectRefused(signed: SignedCharter, why: string): Promise<void> {
+async function expectRefused(signed: SignedRoomConfig, why: string): Promise<void> {
   const before = guest.newest;
   expect(await guest.offer(signed)).toContain(why);
   expect(guest.newest).toBe(before);
@@ -89,9 +90,9 @@ async function expectRefused(signed: SignedCharter, why: string): Promise<void> 
 
 beforeEach(async () => {
   clock = new ManualClock();
-  founder = keeperOf(ana);
-  deputy = keeperOf(ben);
-  guest = keeperOf(cleo);
+  founder = configStoreOf(ana);
+  deputy = configStoreOf(ben);
+  guest = configStoreOf(cleo);
   await founder.delegate(() => [ben.id]);
   await spread();
 });
@@ -114,8 +115,8 @@ describe('a guest', () => {
     await expectRefused(await signedBy(eve, { delegation }), 'false signature');
   });
 
-  test('[T2] cannot pass as the founder, also to a tab that knows no charter yet', async () => {
-    guest = keeperOf(cleo);
+  test('[T2] cannot pass as the founder, also to a tab that knows no room config yet', async () => {
+    guest = configStoreOf(cleo);
     await expectRefused(await firstOrder(code, {}, eve), 'another founder');
   });
 
@@ -125,12 +126,12 @@ describe('a guest', () => {
     await expectRefused(await signedBy(eve, { delegation }), 'another room');
   });
 
-  test('[T2] cannot change the door, the number or the charter of a real order', async () => {
-    const { charter, order } = await signedBy(ana);
+  test('[T2] cannot change the door, the number or the room config of a real order', async () => {
+    const { roomConfig, order } = await signedBy(ana);
     const door = { ...openDoor, removed: [cleo.id] };
-    await expectRefused({ charter, order: { ...order, door } }, 'false signature');
-    await expectRefused({ charter, order: { ...order, number: 99 } }, 'false signature');
-    await expectRefused({ charter: { ...charter, lies: false }, order }, 'did not write');
+    await expectRefused({ roomConfig, order: { ...order, door } }, 'false signature');
+    await expectRefused({ roomConfig, order: { ...order, number: 99 } }, 'false signature');
+    await expectRefused({ roomConfig: { ...roomConfig, lies: false }, order }, 'did not write');
   });
 
   test('[T2] cannot bring back an old order', async () => {
@@ -150,7 +151,7 @@ describe('a latecomer', () => {
   test('[T1] follows no withdrawn deputy, though that one is the first to reach it', async () => {
     const ofDeputy = await signedBy(ben, { door: { ...openDoor, removed: [eve.id] } });
     await founder.delegate(() => []);
-    const late = keeperOf(eve);
+    const late = configStoreOf(eve);
     await late.hearOf(newestOf(founder).order.delegation);
     expect(await late.offer(ofDeputy)).toBeNull();
     expect(late.newest).toBeNull();
@@ -160,7 +161,7 @@ describe('a latecomer', () => {
 
   test('[T2] believes no withdrawal that the founder did not sign', async () => {
     const ofDeputy = await signedBy(ben);
-    const late = keeperOf(eve);
+    const late = configStoreOf(eve);
     const terms = { room: code, edition: 9, deputies: [] };
     await late.hearOf({ ...ofDeputy.order.delegation, ...terms });
     await late.hearOf(await signDelegation(terms, textSignerOf(eve)));
@@ -176,7 +177,7 @@ describe('a deputy', () => {
     await deputy.orderDoor((door) => ({ ...door, removed: [eve.id] }));
     await spread();
     expect(guest.newest).toMatchObject({
-      charter: { frozen: 1 },
+      roomConfig: { frozen: 1 },
       order: { door: { removed: [eve.id] } },
     });
   });
@@ -205,7 +206,7 @@ describe('a deputy', () => {
     await spread();
     await founder.order(() => ({ frozen: 1 }));
     await spread();
-    expect(guest.newest?.charter.frozen).toBe(1);
+    expect(guest.newest?.roomConfig.frozen).toBe(1);
   });
 
   test('[T1] is withdrawn, whatever the number of its order, and stays in a locked room', async () => {
@@ -218,7 +219,7 @@ describe('a deputy', () => {
     await deputy.order(() => ({ frozen: 1 }));
     await spread();
     expect(guest.facilitators).toEqual([ana.id]);
-    expect(guest.newest?.charter.frozen).toBeNull();
+    expect(guest.newest?.roomConfig.frozen).toBeNull();
     expect(admissionOf(newestOf(guest).order, ben.id)).toBe('admitted');
     await expectRefused(await signedBy(ben), 'no facilitator');
   });
@@ -238,16 +239,17 @@ describe('when two facilitators order at once', () => {
     expect(guest.newest).toBe(founder.newest);
     await spread();
     expect(guest.newest).toMatchObject({
-      charter: { frozen: 1 },
+      roomConfig: { frozen: 1 },
       order: { door: { removed: [eve.id] } },
     });
   });
 
   test('each change is made exactly once', async () => {
-    const heal = ({ heals }: Charter) => ({ heals: heals + 1 });
-    for (const keeper of [founder, founder, deputy, deputy, deputy]) await keeper.order(heal);
+    const heal = ({ heals }: RoomConfig) => ({ heals: heals + 1 });
+    for (const configStore of [founder, founder, deputy, deputy, deputy])
+      await configStore.order(heal);
     await spread();
-    expect(guest.newest?.charter.heals).toBe(5);
+    expect(guest.newest?.roomConfig.heals).toBe(5);
   });
 
   test('a change that was lost long ago is not made again', async () => {
@@ -255,22 +257,25 @@ describe('when two facilitators order at once', () => {
     clock.advance(repeatedWithinMs + 1);
     await founder.order(() => ({ lies: false }));
     await spread();
-    expect(guest.newest?.charter).toMatchObject({ frozen: null, lies: false });
+    expect(guest.newest?.roomConfig).toMatchObject({ frozen: null, lies: false });
   });
 });
 
 test('an order is not lost if the next one arrives while the disk still writes it', async () => {
-  const order = async (change: Partial<Charter>): Promise<unknown> => {
+  const order = async (change: Partial<RoomConfig>): Promise<unknown> => {
     await founder.order(() => change);
     return slow.offer(newestOf(founder));
   };
   let writes = 0;
   const told: Adopted[] = [];
-  const slow = keeperOf(cleo, {
+  const slow = configStoreOf(cleo, {
     put: () => ++writes === 2 && order({ lies: false }),
     adopted: (news) => told.push(news),
   });
   await order({});
   await order({ heals: 1 });
-  expect(told.at(-1)).toMatchObject({ before: { heals: 0 }, charter: { heals: 1, lies: false } });
+  expect(told.at(-1)).toMatchObject({
+    before: { heals: 0 },
+    roomConfig: { heals: 1, lies: false },
+  });
 });

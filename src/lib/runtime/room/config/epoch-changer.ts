@@ -1,6 +1,6 @@
 /**
  * Takes a room from one epoch to the next. An epoch that carries the state must wait until the running cluster has
- * committed a `stop`, which can take any time and cannot be withdrawn. So the order is first written into the charter,
+ * committed a `stop`, which can take any time and cannot be withdrawn. So the order is first written into the room config,
  * as `next`, and every facilitator's tab that sees it there carries it out. All of them sign the same genesis.
  */
 import { bytesToHex } from '@noble/hashes/utils.js';
@@ -21,8 +21,8 @@ import {
   type RosterSeat,
 } from '../epoch/genesis.ts';
 import type { RoomSession } from '../session.ts';
-import type { Adopted } from './charter-keeper.ts';
-import { type Charter, countAfter, type NextEpoch, signGenesis } from './charter.ts';
+import type { Adopted } from './config-store.ts';
+import { type RoomConfig, countAfter, type NextEpoch, signGenesis } from './room-config.ts';
 import { dealFor, hasGenesis, withEpoch, withNext } from './next-epoch.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 
@@ -41,29 +41,29 @@ export interface EpochPlan {
   readonly toHall?: readonly MemberId[];
 }
 
-/** `ok`: the epoch has begun, or it waits in the charter. Otherwise the order has no effect, now or later. */
+/** `ok`: the epoch has begun, or it waits in the room config. Otherwise the order has no effect, now or later. */
 export type OrderOutcome = { readonly ok: true } | { readonly ok: false; readonly error: string };
 
-/** Time for a newer charter to reach a tab that has a reason to expect one, in ms. */
+/** Time for a newer room config to reach a tab that has a reason to expect one, in ms. */
 const catchUpMs = 4_000;
 /** The pause before a `stop` that the cluster has refused is submitted again, in ms. */
 const stopAgainMs = 1_000;
 
 export class EpochChanger {
   readonly #session: RoomSession;
-  /** The charter that this tab has stored and passed on. A `stop` must not go out before its order does. */
-  #charter: Charter | null = null;
+  /** The room config that this tab has stored and passed on. A `stop` must not go out before its order does. */
+  #roomConfig: RoomConfig | null = null;
   #waitsSince: number | null = null;
   #isCatchingUp = false;
   /** This page's `stop`, and its id in that run. */
   #stop: { readonly run: EpochRun; readonly id: number } | null = null;
-  /** The last charter for which this tab has acted on the end of the epoch. */
-  #handled: Charter | null = null;
+  /** The last room config for which this tab has acted on the end of the epoch. */
+  #handled: RoomConfig | null = null;
 
   constructor(session: RoomSession) {
     this.#session = session;
     session.listen((news) => {
-      if (news.type === 'charter') this.#onCharter(news);
+      if (news.type === 'roomConfig') this.#onRoomConfig(news);
       if (news.type === 'settled') this.#onSettled(news);
       if (news.type === 'changed') this.#advance();
     });
@@ -82,8 +82,8 @@ export class EpochChanger {
   /** Orders the first or the next epoch. Resolves when the order is written, which may be before the epoch begins. */
   async order(plan: EpochPlan): Promise<OrderOutcome> {
     const session = this.#session;
-    const { charter, shareKeys, keeper } = session;
-    if (!charter) return { ok: false, error: 'The room is not open yet.' };
+    const { roomConfig, shareKeys, configStore } = session;
+    if (!roomConfig) return { ok: false, error: 'The room is not open yet.' };
     if (isSharing(plan.protocol, plan.switches)) await shareKeys.gather(plan.seats);
     const roster = plan.seats.map((id) => rosterSeat(session, id)).filter((seat) => seat !== null);
     const problem =
@@ -91,8 +91,8 @@ export class EpochChanger {
       switchesProblem(plan.switches, protocolNamed(plan.protocol).switches) ??
       shareKeysProblem(plan, roster);
     if (problem) return { ok: false, error: problem };
-    const running = charter.genesis?.genesis ?? null;
-    const draft = draftOf(plan, roster, charter, session.options.platform);
+    const running = roomConfig.genesis?.genesis ?? null;
+    const draft = draftOf(plan, roster, roomConfig, session.options.platform);
     const toHall = [...(plan.toHall ?? [])];
     // The copies of an unordered epoch may differ, so none of them is its state (NC10).
     if (!running || plan.state === 'empty' || protocolNamed(running.protocol).isUnordered) {
@@ -103,20 +103,20 @@ export class EpochChanger {
       await this.#startNow(running, { ...draft, carried }, toHall);
     } else {
       const bots = roster.flatMap(({ id }) =>
-        charter.bots.some((bot) => bot.id === id) ? id : [],
+        roomConfig.bots.some((bot) => bot.id === id) ? id : [],
       );
       const next = { draft: { ...draft, createdAt: running.createdAt }, bots, toHall };
-      await keeper.order((now) => (hasGenesis(now, running) ? withNext(now, next) : {}));
+      await configStore.order((now) => (hasGenesis(now, running) ? withNext(now, next) : {}));
     }
     return this.#outcomeOf(running, draft);
   }
 
   #outcomeOf(running: Genesis | null, draft: Genesis): OrderOutcome {
-    const { charter, isFacilitator } = this.#session;
-    const newest = charter?.next?.draft ?? charter?.genesis?.genesis;
+    const { roomConfig, isFacilitator } = this.#session;
+    const newest = roomConfig?.next?.draft ?? roomConfig?.genesis?.genesis;
     if (newest && isSamePlan(newest, draft)) return { ok: true };
-    // The order waits, or it has lost against another charter and the keeper repeats it.
-    if (charter && isFacilitator && hasGenesis(charter, running)) return { ok: true };
+    // The order waits, or it has lost against another room config and the keeper repeats it.
+    if (roomConfig && isFacilitator && hasGenesis(roomConfig, running)) return { ok: true };
     return { ok: false, error: notStarted };
   }
 
@@ -125,19 +125,19 @@ export class EpochChanger {
     genesis: Genesis,
     toHall: readonly MemberId[],
   ): Promise<void> {
-    const { id, keeper, options } = this.#session;
+    const { id, configStore, options } = this.#session;
     const signed = await signGenesis(genesis, options.seat.signer);
-    await keeper.orderWithDoor((now) =>
-      hasGenesis(now.charter, running) ? withEpoch(now, signed, id, toHall) : {},
+    await configStore.orderWithDoor((now) =>
+      hasGenesis(now.roomConfig, running) ? withEpoch(now, signed, id, toHall) : {},
     );
   }
 
-  #onCharter({ charter, before }: Adopted): void {
+  #onRoomConfig({ roomConfig, before }: Adopted): void {
     const { facilitators, options } = this.#session;
-    this.#charter = charter;
-    this.#waitsSince = charter.next ? (this.#waitsSince ?? options.clock.now()) : null;
-    if (before || !charter.next || facilitators.length === 1) return;
-    // The charter may be from this tab's disk, and another facilitator may have started an epoch since.
+    this.#roomConfig = roomConfig;
+    this.#waitsSince = roomConfig.next ? (this.#waitsSince ?? options.clock.now()) : null;
+    if (before || !roomConfig.next || facilitators.length === 1) return;
+    // The room config may be from this tab's disk, and another facilitator may have started an epoch since.
     this.#isCatchingUp = true;
     options.clock.setTimeout(() => {
       this.#isCatchingUp = false;
@@ -155,43 +155,43 @@ export class EpochChanger {
     }, stopAgainMs);
   }
 
-  /** Takes the step that the charter and the running cluster call for, if there is one. */
+  /** Takes the step that the room config and the running cluster call for, if there is one. */
   #advance(): void {
     const { run, isFacilitator, options } = this.#session;
-    const charter = this.#charter;
-    if (!run || !charter || !isFacilitator || this.#isCatchingUp) return;
-    if (charter === this.#handled || !hasGenesis(charter, run.genesis)) return;
+    const roomConfig = this.#roomConfig;
+    if (!run || !roomConfig || !isFacilitator || this.#isCatchingUp) return;
+    if (roomConfig === this.#handled || !hasGenesis(roomConfig, run.genesis)) return;
     const end = this.agreedEnd(run);
     if (end) {
-      this.#handled = charter;
-      if (charter.next) void this.#startNext(run.genesis, charter.next, end);
+      this.#handled = roomConfig;
+      if (roomConfig.next) void this.#startNext(run.genesis, roomConfig.next, end);
       else options.clock.setTimeout(() => this.#carryOn(run), catchUpMs);
-    } else if (charter.next && this.#stop?.run !== run) {
-      const successor = `epoch ${charter.next.draft.epoch}`;
+    } else if (roomConfig.next && this.#stop?.run !== run) {
+      const successor = `epoch ${roomConfig.next.draft.epoch}`;
       this.#stop = { run, id: run.submit({ op: 'stop', successor }) };
     }
   }
 
   async #startNext(ended: Genesis, { draft }: NextEpoch, end: EndReport): Promise<void> {
-    const { id, keeper, options } = this.#session;
+    const { id, configStore, options } = this.#session;
     const genesis = { ...draft, carried: carriedFrom(ended, end) };
     const signed = await signGenesis(genesis, options.seat.signer);
     // Once the epoch has begun it may have writes, so a repeat of this change no longer yields to another plan.
     let hasBegun = false;
-    await keeper.orderWithDoor((now) => {
-      const isWanted = hasBegun || isSame(now.charter.next?.draft, draft);
-      return isWanted && hasGenesis(now.charter, ended) ? withEpoch(now, signed, id, []) : {};
+    await configStore.orderWithDoor((now) => {
+      const isWanted = hasBegun || isSame(now.roomConfig.next?.draft, draft);
+      return isWanted && hasGenesis(now.roomConfig, ended) ? withEpoch(now, signed, id, []) : {};
     });
     hasBegun = true;
   }
 
   /**
-   * The epoch has ended and none waits: its order was lost with a charter, such as that of a deputy who was withdrawn
+   * The epoch has ended and none waits: its order was lost with a room config, such as that of a deputy who was withdrawn
    * at that moment. The room goes on as it was, in a new epoch.
    */
   #carryOn({ genesis, membership }: EpochRun): void {
-    const { charter } = this.#session;
-    if (!charter || charter.next || !hasGenesis(charter, genesis)) return;
+    const { roomConfig } = this.#session;
+    if (!roomConfig || roomConfig.next || !hasGenesis(roomConfig, genesis)) return;
     const { protocol, profile, bug, switches } = genesis;
     const seats = membership.voters;
     void this.order({ protocol, profile, seats, state: 'carried', bug, switches });
@@ -207,13 +207,13 @@ const carriedFrom = (
 function draftOf(
   plan: EpochPlan,
   seats: readonly RosterSeat[],
-  charter: Charter,
+  roomConfig: RoomConfig,
   { clock, randomBytes }: Platform,
 ): Genesis {
   return {
     version: 1,
-    room: charter.room,
-    epoch: countAfter(charter.genesis?.genesis.epoch ?? 0),
+    room: roomConfig.room,
+    epoch: countAfter(roomConfig.genesis?.genesis.epoch ?? 0),
     protocol: plan.protocol,
     protocolVersion: protocolNamed(plan.protocol).version,
     profile: plan.profile,
@@ -230,10 +230,10 @@ function draftOf(
 
 /** `null` if this tab does not know the member's key. */
 function rosterSeat(session: RoomSession, id: MemberId): RosterSeat | null {
-  const { run, charter, options, members, relays, id: own } = session;
+  const { run, roomConfig, options, members, relays, id: own } = session;
   const member = members.get(id);
   const shareKey = member?.shareKey ? { shareKey: member.shareKey } : {};
-  const known = [...(charter?.next?.draft.roster ?? []), ...(run?.genesis.roster ?? [])];
+  const known = [...(roomConfig?.next?.draft.roster ?? []), ...(run?.genesis.roster ?? [])];
   const seated = known.find((seat) => seat.id === id);
   const name = session.moderation.nameOf(id);
   if (seated) return { ...seated, name, ...shareKey };

@@ -1,5 +1,5 @@
 /**
- * Keeps the charter that outranks all others: accepts charters from anyone, checks their signatures and stores the
+ * Keeps the room config that outranks all others: accepts room configs from anyone, checks their signatures and stores the
  * newest. A facilitator's tab also writes the next one. The rules are those of signaling/rules/authority.ts.
  */
 import * as v from 'valibot';
@@ -19,24 +19,24 @@ import {
 } from '#signaling/rules/authority.ts';
 import type { Clock } from '#runtime/tab/clock.ts';
 import {
-  type Charter,
-  charterProblem,
+  type RoomConfig,
+  roomConfigProblem,
   countAfter,
-  firstCharter,
+  initialRoomConfig,
   isDelegationOf,
-  signCharter,
-  type SignedCharter,
-  signedCharterSchemaOf,
+  signRoomConfig,
+  type SignedRoomConfig,
+  signedRoomConfigSchemaOf,
   signedOrderProblem,
   textSignerOf,
-} from './charter.ts';
-import { type CharterAndDoor, withoutRemoved } from './next-epoch.ts';
+} from './room-config.ts';
+import { type RoomConfigAndDoor, withoutRemoved } from './next-epoch.ts';
 import type { Activity } from '../activity.ts';
 import type { Seat } from '../seats/seats.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 import { SerialQueue } from '#runtime/tab/serial.ts';
 
-const recordKey = (room: string): string => `charter/${room}`;
+const recordKey = (room: string): string => `config/${room}`;
 
 /** A change that lost against another facilitator's is made again if it is at most this old, in ms. */
 export const repeatedWithinMs = 60_000;
@@ -47,7 +47,7 @@ export const repeatedWithinMs = 60_000;
  */
 const epochStep = 1_000;
 
-export interface CharterKeeperOptions {
+export interface RoomConfigStoreOptions {
   readonly platform: Pick<Platform, 'crypto' | 'randomBytes'>;
   readonly seat: Pick<Seat, 'id' | 'signer' | 'get' | 'put'>;
   readonly code: string;
@@ -55,26 +55,26 @@ export interface CharterKeeperOptions {
   readonly founder: MemberId;
   readonly clock: Pick<Clock, 'now'>;
   readonly activities: readonly Activity[];
-  /** Called when a charter outranks all earlier ones. The caller passes it on to everybody. */
-  readonly heard: (signed: SignedCharter) => void;
+  /** Called when a room config outranks all earlier ones. The caller passes it on to everybody. */
+  readonly heard: (signed: SignedRoomConfig) => void;
   readonly adopted: (news: Adopted) => void;
 }
 
-/** The charter that this tab follows from now on, with its order. */
-export interface Adopted extends SignedCharter {
-  /** The charter and the order that it followed until now; both `null` if it did not know the room. */
-  readonly before: Charter | null;
+/** The room config that this tab follows from now on, with its order. */
+export interface Adopted extends SignedRoomConfig {
+  /** The room config and the order that it followed until now; both `null` if it did not know the room. */
+  readonly before: RoomConfig | null;
   readonly orderBefore: SignedOrder | null;
 }
 
 /** All that a facilitator can change. */
 type Terms = {
-  readonly charter: Charter;
+  readonly roomConfig: RoomConfig;
   readonly door: Door;
   readonly deputies: readonly MemberId[];
 };
 
-/** Returns what is to change. It may be called again with a later charter, so it must have no effects. */
+/** Returns what is to change. It may be called again with a later room config, so it must have no effects. */
 type Change<T> = (before: T) => Partial<T>;
 
 interface OwnChange {
@@ -83,24 +83,24 @@ interface OwnChange {
   readonly at: number;
 }
 
-export class CharterKeeper {
-  readonly #options: CharterKeeperOptions;
-  #newest: SignedCharter | null = null;
-  /** The last charter passed to `adopted`. A charter that is replaced while it is being stored is never passed. */
-  #adopted: SignedCharter | null = null;
-  /** The newest delegation that came without a charter. */
+export class RoomConfigStore {
+  readonly #options: RoomConfigStoreOptions;
+  #newest: SignedRoomConfig | null = null;
+  /** The last room config passed to `adopted`. A room config that is replaced while it is being stored is never passed. */
+  #adopted: SignedRoomConfig | null = null;
+  /** The newest delegation that came without a room config. */
   #announced: Delegation | null = null;
-  /** This tab's recent changes, each with its count in {@link Charter.changes}. */
+  /** This tab's recent changes, each with its count in {@link RoomConfig.changes}. */
   #recent: readonly (OwnChange & { readonly count: number })[] = [];
   /** Orders are written one after the other: each builds on the one before. */
   readonly #writing = new SerialQueue();
 
-  constructor(options: CharterKeeperOptions) {
+  constructor(options: RoomConfigStoreOptions) {
     this.#options = options;
   }
 
-  /** The charter that this tab follows. */
-  get newest(): SignedCharter | null {
+  /** The room config that this tab follows. */
+  get newest(): SignedRoomConfig | null {
     return this.#newest;
   }
 
@@ -109,18 +109,22 @@ export class CharterKeeper {
     return this.#newest ? facilitatorsOf(this.#newest.order) : [this.#options.founder];
   }
 
-  /** Loads the charter that this seat had before a reload. */
+  /** Loads the room config that this seat had before a reload. */
   async load(): Promise<void> {
     const kept = await this.#options.seat.get(recordKey(this.#options.code));
     if (!kept.ok || kept.value === undefined) return;
-    const parsed = v.safeParse(signedCharterSchemaOf(this.#options.activities), kept.value);
+    const parsed = v.safeParse(signedRoomConfigSchemaOf(this.#options.activities), kept.value);
     if (parsed.success) await this.offer(parsed.output);
   }
 
-  /** Handles a charter from another member. Resolves to what is wrong with it, `null` if nothing is. */
-  async offer(signed: SignedCharter): Promise<string | null> {
+  /** Handles a room config from another member. Resolves to what is wrong with it, `null` if nothing is. */
+  async offer(signed: SignedRoomConfig): Promise<string | null> {
     if (!this.#isNews(signed.order)) return null;
-    const problem = await charterProblem(signed, this.#options, this.#newest?.charter ?? null);
+    const problem = await roomConfigProblem(
+      signed,
+      this.#options,
+      this.#newest?.roomConfig ?? null,
+    );
     if (problem) return problem;
     // A newer one may have come while the signatures were checked.
     if (!this.#isNews(signed.order) || this.#isWithdrawn(signed.order)) return null;
@@ -130,7 +134,7 @@ export class CharterKeeper {
   }
 
   /**
-   * Takes a delegation that came without its charter, if the founder signed it. From now on no order of a deputy whom
+   * Takes a delegation that came without its room config, if the founder signed it. From now on no order of a deputy whom
    * it has withdrawn is followed, even if that deputy is the only member that this tab hears.
    */
   async hearOf(delegation: Delegation): Promise<void> {
@@ -138,15 +142,17 @@ export class CharterKeeper {
     if (delegation.edition > (this.#announced?.edition ?? 0)) this.#announced = delegation;
   }
 
-  /** Whether `order`, which came without its charter, is signed and is not older than the one that this tab follows. */
+  /** Whether `order`, which came without its room config, is signed and is not older than the one that this tab follows. */
   async believes(order: SignedOrder): Promise<boolean> {
     if (this.#newest && outranks(this.#newest.order, order)) return false;
     return (await signedOrderProblem(order, this.#options)) === null;
   }
 
-  /** Facilitators only: writes a new charter with `change`. */
-  order(change: Change<Charter>): Promise<void> {
-    return this.#change(({ charter }) => ({ charter: { ...charter, ...change(charter) } }));
+  /** Facilitators only: writes a new room config with `change`. */
+  order(change: Change<RoomConfig>): Promise<void> {
+    return this.#change(({ roomConfig }) => ({
+      roomConfig: { ...roomConfig, ...change(roomConfig) },
+    }));
   }
 
   /** Facilitators only: changes the door. Nobody can remove a facilitator. */
@@ -155,14 +161,14 @@ export class CharterKeeper {
   }
 
   /** Facilitators only: changes both in one order, so that no tab sees one change without the other. */
-  orderWithDoor(change: Change<CharterAndDoor>): Promise<void> {
+  orderWithDoor(change: Change<RoomConfigAndDoor>): Promise<void> {
     return this.#change(change);
   }
 
-  /** Founder only: changes the list of deputies, and the charter in the same order. Does nothing if the list would be too long. */
+  /** Founder only: changes the list of deputies, and the room config in the same order. Does nothing if the list would be too long. */
   async delegate(
     change: (before: readonly MemberId[]) => readonly MemberId[],
-    changeCharter: Change<Charter> = () => ({}),
+    changeRoomConfig: Change<RoomConfig> = () => ({}),
   ): Promise<void> {
     const { seat, founder } = this.#options;
     if (seat.id !== founder) return;
@@ -172,8 +178,8 @@ export class CharterKeeper {
       // A former deputy stays in a locked room, as a guest.
       const former = before.deputies.filter((id) => !deputies.includes(id));
       const admitted = [...new Set([...before.door.admitted, ...former])];
-      const charter = { ...before.charter, ...changeCharter(before.charter) };
-      return { deputies, door: { ...before.door, admitted }, charter };
+      const roomConfig = { ...before.roomConfig, ...changeRoomConfig(before.roomConfig) };
+      return { deputies, door: { ...before.door, admitted }, roomConfig };
     });
   }
 
@@ -182,10 +188,10 @@ export class CharterKeeper {
     return this.#writing.run(() => this.#write({ change, at }));
   }
 
-  /** Two facilitators may build on the same charter. Only one of their charters holds, so the other writes again. */
+  /** Two facilitators may build on the same room config. Only one of their room configs holds, so the other writes again. */
   async #repeatLost(): Promise<void> {
     const { seat, clock } = this.#options;
-    const kept = this.#newest ? countOf(this.#newest.charter, seat.id) : 0;
+    const kept = this.#newest ? countOf(this.#newest.roomConfig, seat.id) : 0;
     const lost = this.#recent.filter(({ count }) => count > kept);
     this.#recent = this.#recent.filter(({ count }) => count <= kept);
     for (const own of lost) if (clock.now() - own.at <= repeatedWithinMs) await this.#write(own);
@@ -196,24 +202,24 @@ export class CharterKeeper {
     if (!this.facilitators.includes(seat.id)) return;
     const newest = this.#newest;
     const before: Terms = {
-      charter: newest?.charter ?? firstCharter(code),
+      roomConfig: newest?.roomConfig ?? initialRoomConfig(code),
       door: newest?.order.door ?? openDoor,
       deputies: newest?.order.delegation.deputies ?? [],
     };
     const terms = consistent({ ...before, ...own.change(before) }, this.#options);
     if (newest && canonical(terms) === canonical(before)) return;
-    const beginsEpoch = terms.charter.genesis !== before.charter.genesis;
+    const beginsEpoch = terms.roomConfig.genesis !== before.roomConfig.genesis;
     const step = beginsEpoch ? epochStep : 1;
     const rank = await this.#rankAfter(newest?.order ?? null, terms.deputies, step);
     if (!rank) return;
-    const count = countAfter(countOf(terms.charter, seat.id));
+    const count = countAfter(countOf(terms.roomConfig, seat.id));
     const changes = [founder, ...terms.deputies].map((by) => ({
       by,
-      count: by === seat.id ? count : countOf(terms.charter, by),
+      count: by === seat.id ? count : countOf(terms.roomConfig, by),
     }));
-    const charter = { ...terms.charter, changes };
-    const signed = await signCharter(charter, { ...rank, door: terms.door }, seat.signer);
-    // Another facilitator's charter may have come while this one was signed.
+    const roomConfig = { ...terms.roomConfig, changes };
+    const signed = await signRoomConfig(roomConfig, { ...rank, door: terms.door }, seat.signer);
+    // Another facilitator's room config may have come while this one was signed.
     if (!this.#isNews(signed.order)) return this.#write(own);
     const recent = this.#recent.filter(({ at }) => clock.now() - at <= repeatedWithinMs);
     this.#recent = [...recent, { ...own, count }];
@@ -247,7 +253,7 @@ export class CharterKeeper {
     return outranks(order, this.#newest?.order ?? null);
   }
 
-  async #adopt(signed: SignedCharter): Promise<void> {
+  async #adopt(signed: SignedRoomConfig): Promise<void> {
     const { seat, code, heard, adopted } = this.#options;
     this.#newest = signed;
     await seat.put(recordKey(code), signed as unknown as Json);
@@ -255,27 +261,27 @@ export class CharterKeeper {
     const before = this.#adopted;
     this.#adopted = signed;
     heard(signed);
-    adopted({ ...signed, before: before?.charter ?? null, orderBefore: before?.order ?? null });
+    adopted({ ...signed, before: before?.roomConfig ?? null, orderBefore: before?.order ?? null });
   }
 }
 
-const countOf = ({ changes }: Charter, facilitator: MemberId): number =>
+const countOf = ({ changes }: RoomConfig, facilitator: MemberId): number =>
   changes.find(({ by }) => by === facilitator)?.count ?? 0;
 
 /** `terms` as every tab accepts them, whatever a change asked for. Of a list that is too long, the newest ids stay. */
 function consistent(
-  { charter, door, deputies }: Terms,
-  { founder, platform }: CharterKeeperOptions,
+  { roomConfig, door, deputies }: Terms,
+  { founder, platform }: RoomConfigStoreOptions,
 ): Terms {
   const isFacilitator = (id: MemberId): boolean => id === founder || deputies.includes(id);
   const removed = door.removed.filter((id) => !isFacilitator(id));
-  const bots = charter.bots.filter(
+  const bots = roomConfig.bots.filter(
     ({ id, tab }) => !isFacilitator(id) && !removed.includes(id) && !removed.includes(tab),
   );
-  const { conductor, next } = charter;
+  const { conductor, next } = roomConfig;
   return {
-    charter: {
-      ...charter,
+    roomConfig: {
+      ...roomConfig,
       bots,
       next: next && withoutRemoved(next, removed, bots, platform.randomBytes),
       conductor: conductor !== null && isFacilitator(conductor) ? conductor : null,

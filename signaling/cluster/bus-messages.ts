@@ -77,7 +77,7 @@ const roomMessageSchema = v.variant('type', [
   v.strictObject({ type: v.literal('event'), event: directoryEventSchema }),
   /** `from` takes part from here on, and asks for the rooms with this code. */
   v.strictObject({ type: v.literal('ask'), from: processSchema }),
-  /** The answer: those rooms at the time of the question. Empty: the sender has none either. */
+  /** The answer: those rooms at the time of the request. Empty: the sender has none either. */
   v.strictObject({ type: v.literal('state'), to: processSchema, rooms: v.array(roomStateSchema) }),
   /** Processes that were cut off from each other merge what they have. */
   v.strictObject({

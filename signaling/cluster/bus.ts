@@ -15,13 +15,13 @@ export interface RoomBus {
   listen(topic: string, receive: (text: string) => void, listening: () => void): void;
   leave(topic: string): void;
   /**
-   * Gives `text` to all processes that listen on `topic`, this one too, in one order for all of them. `reached` is told
+   * Sends `text` to all processes that listen on `topic`, this one too, in one order for all of them. `reached` gets
    * how many they are, usually before this process receives the text itself, or is not called at all.
    */
   publish(topic: string, text: string, reached?: (processes: number) => void): void;
-  /** Gives `bytes` to one process; `reached` is told whether it is connected. */
+  /** Sends `bytes` to one process; `reached` gets whether it is connected. */
   tell(process: string, bytes: Buffer, reached: (was: boolean) => void): void;
-  /** Says goodbye to the others. */
+  /** Notifies the others, and disconnects. */
   close(): Promise<void>;
 }
 
@@ -29,12 +29,12 @@ export interface BusStatus {
   readonly kind: 'memory' | 'redis';
   /** Whether other processes can be reached. If not, this one goes on alone. */
   readonly connected: boolean;
-  /** Other processes heard recently. */
+  /** Other processes with a recent heartbeat. */
   readonly others: number;
 }
 
 export interface BusEvents {
-  /** Another process gave `bytes` to this one. */
+  /** Another process sent `bytes` to this one. */
   told(bytes: Buffer): void;
   /** `process` can no longer be reached, nor can its members; `null`: all other processes. */
   lost(process: string | null): void;
@@ -44,7 +44,7 @@ export interface BusEvents {
 
 export const newProcessName = (): string => randomBytes(4).toString('hex');
 
-/** Runs acts one after the other: one that is added during another runs after it. */
+/** Runs tasks one after the other: one that is added during another runs after it. */
 export function sequentially(): (act: () => void) => void {
   const queue: (() => void)[] = [];
   let busy = false;

@@ -4,7 +4,7 @@
  *
  * Pub/sub keeps nothing: a process that was cut off for a moment has missed messages and does not know which. So when
  * either connection breaks, or our own heartbeat does not come back, this process gives up the others, goes on alone,
- * and says so. When Redis is back, it asks for the rooms to be merged (`found`).
+ * and logs that. When Redis is back, it asks for the rooms to be merged (`found`).
  */
 import { Redis } from 'ioredis';
 import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
@@ -63,7 +63,7 @@ export class RedisBus implements RoomBus {
   readonly #topics = new Map<string, (text: string) => void>();
   /** Messages published and not yet received back, by number. */
   readonly #underway = new Map<number, Underway>();
-  /** By other process: our own beats since it was heard. With times, a pause of this process would look like theirs. */
+  /** By other process: our own beats since its last one. With times, a pause of this process would look like theirs. */
   readonly #heard = new Map<string, number>();
   readonly #lost = new Set<string>();
   readonly #inOrder = sequentially();

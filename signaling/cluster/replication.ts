@@ -40,7 +40,7 @@ export interface ReplicationOptions {
   readonly onParcel: (parcel: Parcel) => void;
   /** Gets the messages for tabs that follow from a lost process or from a merge. */
   readonly onOutput: (output: readonly RoomOutput[]) => void;
-  /** Called after the copy of another process was merged into `room`. */
+  /** Called after the snapshot of another process was merged into `room`. */
   readonly onMerged: (room: Room) => void;
   readonly onBadMessage: () => void;
   /** Whether this process has a room with `code`, or may get one. */
@@ -49,7 +49,7 @@ export interface ReplicationOptions {
 
 /** This process has asked the others for their rooms with one code. */
 interface Question {
-  /** Messages since we asked; `null`: our own question has not come back yet. */
+  /** Messages since we asked; `null`: our own request has not come back yet. */
   since: RoomBusMessage[] | null;
   /** Answers to wait for; `null` while unknown. */
   expected: number | null;
@@ -65,7 +65,7 @@ export class RoomReplication {
   readonly #options: ReplicationOptions;
   /** The codes whose topics this process listens to. All rooms with one code share a topic. */
   readonly #codes = new Set<string>();
-  /** By code. Without an open question, this process has all rooms with a code that it listens to. */
+  /** By code. Without an open request, this process has all rooms with a code that it listens to. */
   readonly #questions = new Map<string, Question>();
 
   constructor(options: ReplicationOptions) {
@@ -116,12 +116,12 @@ export class RoomReplication {
     this.#options.bus.leave(busTopicOf(code));
   }
 
-  /** Gives `event` to `onEvent` in every process that has its room, this one too. */
+  /** Delivers `event` to `onEvent` in every process that has its room, this one too. */
   publish(event: DirectoryEvent): void {
     this.#send(event.code, { type: 'event', event });
   }
 
-  /** Gives `parcel` to `onParcel` in `process`, or calls `unreachable`. */
+  /** Delivers `parcel` to `onParcel` in `process`, or calls `unreachable`. */
   sendParcel(process: string, parcel: Parcel, unreachable: () => void): void {
     const { bus, onParcel } = this.#options;
     if (process === bus.process) return onParcel(parcel);
@@ -146,7 +146,7 @@ export class RoomReplication {
       question.since = [];
       return this.#countAnswers(code, question);
     }
-    // The answers include everything that came before our question.
+    // The answers include everything that came before our request.
     if (question.since === null) return;
     if (message.type !== 'state') return void question.since.push(message);
     if (message.to !== self) return;
@@ -159,7 +159,7 @@ export class RoomReplication {
     if (since !== null && expected !== null && answers >= expected) this.#closeQuestion(code, []);
   }
 
-  /** @param rooms all rooms with this code, at the time of the question */
+  /** @param rooms all rooms with this code, at the time of the request */
   #closeQuestion(code: string, rooms: readonly RoomState[]): void {
     const question = this.#questions.get(code);
     if (!question) return;
@@ -196,7 +196,7 @@ export class RoomReplication {
     }
   }
 
-  /** @param answer whether the others should send their copies too */
+  /** @param answer whether the others should send their snapshots too */
   #sendCopy(room: Room, { answer }: { readonly answer: boolean }): void {
     const from = this.#options.bus.process;
     this.#send(room.code, { type: 'merge', from, state: stateOf(room), answer });

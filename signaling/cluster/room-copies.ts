@@ -1,4 +1,4 @@
-/** Turns a room into what is sent to another process, and back, and merges two copies of a room. Pure. */
+/** Turns a room into a snapshot for another process, and back, and merges a snapshot into a room. Pure. */
 import type { RoomState } from './bus-messages.ts';
 import { admissionOf, authorityLimits, isInHall, packIds, unpackIds } from '../rules/authority.ts';
 import { signalingLimits } from '../rules/messages.ts';
@@ -52,9 +52,10 @@ export function roomOf(code: string, state: RoomState, now: number): Room {
 }
 
 /**
- * Merges into `room` the copy of the process `from`, which went on without us. The newer order and version hold, for the people of
- * both sides. If somebody has two connections, the later one counts. The result is the same whichever copy is merged
- * into the other. A guest who waited there and is admitted now comes with the next copy: each process answers its own.
+ * Merges into `room` the snapshot of the process `from`, which went on without us. The newer policy and version hold,
+ * for the people of both sides. If somebody has two connections, the later one counts. The result is the same whichever
+ * side is merged into the other. A guest who waited there and is admitted now comes with the next snapshot: each
+ * process answers its own.
  */
 export function merge(room: Room, state: RoomState, { from, now }: { from: string; now: number }) {
   const outgoing: RoomOutput[] = state.order ? obey(room, state.order, now) : [];
@@ -78,7 +79,7 @@ export function merge(room: Room, state: RoomState, { from, now }: { from: strin
   const fits = (person: Present): boolean =>
     isTheirs(person) && isAdmitted(person.member.id) && hasRoomsVersion(room, person);
   for (const person of state.present.filter(fits)) {
-    // If the newer order moves a member, its own process does that, and says so in its next copy.
+    // If the newer policy moves a member, its own process does that, and reports it in its next snapshot.
     if (!isInHall(room.order, person.member.id))
       outgoing.push(...mergePerson(room, person, 'present'));
   }

@@ -8,7 +8,10 @@ import { addressOf, type IsProxy } from './address.ts';
 export const connectionLimits = {
   /** 1,000 browsers of one hall open six connections each for files at once, beside all WebSockets of their address. */
   perAddressMax: 8_192,
-  /** While more than `crowded` are open in all, an address gets only this many: three addresses must not fill the server. */
+  /**
+   * While more than `crowded` are open in all, an address gets only this many: three addresses must not fill the
+   * server.
+   */
   crowdedPerAddressMax: 2_560,
   crowded: 12_000,
   /** Of all addresses together. Nearly every system lets a process open more files than that. */

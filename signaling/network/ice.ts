@@ -1,4 +1,4 @@
-/** The STUN and TURN servers that tabs are told to use for their RTCPeerConnections. */
+/** The STUN and TURN servers that tabs get for their RTCPeerConnections. */
 import { createHmac } from 'node:crypto';
 import * as v from 'valibot';
 import { iceServersSchema, type IceServers } from '../rules/messages.ts';

@@ -59,7 +59,7 @@ export class SocketOutbox {
     return true;
   }
 
-  /** Passes on a message of `sender`. `false`: it was dropped. Never throws. */
+  /** Forwards a message of `sender`. `false`: it was dropped. Never throws. */
   pass(sender: string, data: string | Buffer): boolean {
     const isOver =
       (this.#bySender.get(sender) ?? 0) > outboxLimits.senderBytesMax ||

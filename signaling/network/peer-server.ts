@@ -55,7 +55,7 @@ const refusals = {
 
 export interface PeerBrokerOptions {
   /**
-   * The server whose upgrades it takes, except those for signaling. The signaling server must be told to leave the
+   * The server whose upgrades it takes, except those for signaling. The signaling server must be set to leave the
    * others alone.
    */
   readonly server: Server;

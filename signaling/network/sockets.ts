@@ -57,7 +57,7 @@ export class Sockets {
     });
   }
 
-  /** Completes the handshake, so that a page can be told why: `tell` does that, and closes. Nothing is read. */
+  /** Completes the handshake, so that a page can get the reason: `tell` sends it, and closes. Nothing is read. */
   refuse(upgrade: Upgrade, tell: (socket: WebSocket) => void): void {
     const { stream } = upgrade;
     this.#shakeHands(upgrade, (socket) => {

@@ -1,13 +1,14 @@
 /**
- * Who may give orders in a room, and which order holds. Tabs and the signaling server both use these rules.
+ * Who may sign the policy of a room (who leads, who may enter), and which policy holds. Tabs and the signaling server
+ * both use these rules.
  *
  * 1. The founder is the key that opened the room. Nobody else gets a right by any means but the founder's signature.
  * 2. The founder signs a {@link Delegation} that lists the deputies. Each change of the list is a new edition.
- * 3. The founder and the deputies are the facilitators. Each of them can sign an {@link SignedOrder}. It contains the
+ * 3. The founder and the deputies are the facilitators. Each of them can sign a {@link SignedOrder}. It contains the
  *    delegation, so it proves its own right to anybody who knows the founder's id.
- * 4. Of two orders, the one with the later edition holds; then the one with the higher number; then the founder's.
- *    So a withdrawal beats every order of that deputy, whatever its number.
- * 5. No order keeps a facilitator out of the room.
+ * 4. Of two policies, the one with the later edition holds; then the one with the higher number; then the founder's.
+ *    So a withdrawal beats every policy of that deputy, whatever its number.
+ * 5. No policy keeps a facilitator out of the room.
  *
  * This file checks no signature: tabs and the server do that in their own ways, for the {@link signedTexts}.
  */
@@ -16,7 +17,7 @@ import * as v from 'valibot';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isAcceptableKey, memberIdOf } from '#protocols/shared/contract/keys.ts';
 
-/** With these limits the longest order has 53 kB, and fits into one message to the signaling server. */
+/** With these limits the longest policy has 53 kB, and fits into one message to the signaling server. */
 export const authorityLimits = {
   /** In a room that is split into groups, each facilitator keeps a link with everybody. */
   deputiesMax: 4,
@@ -95,7 +96,7 @@ export const orderSchema = v.strictObject({
   /** Counts from 0 in each edition of the delegation. */
   number: v.pipe(countSchema, v.maxValue(authorityLimits.numberMax)),
   door: doorSchema,
-  /** SHA-256 of the room config: all else that the facilitators have ordered. The server never sees the room config. */
+  /** SHA-256 of the room config: all other settings of the facilitators. The server never sees them. */
   roomConfig: hexSchema(64),
   /** The public key of the founder or of a deputy. */
   signerKey: hexSchema(64),
@@ -121,10 +122,10 @@ export const facilitatorsOf = ({ delegation }: SignedOrder): readonly MemberId[]
   ...delegation.deputies,
 ];
 
-/** What the door says to a person. `waiting`: a facilitator has to approve them first. */
+/** The door's decision about a person. `waiting`: a facilitator has to approve them first. */
 export type Admission = 'admitted' | 'waiting' | 'locked' | 'removed';
 
-/** What `order` says to the person with this id. `null`: no order is known yet, and the door is open. */
+/** The decision of `order` about the person with this id. `null`: no policy is known yet, and the door is open. */
 export function admissionOf(order: SignedOrder | null, id: string): Admission {
   if (!order) return 'admitted';
   const { entry, removed } = order.door;
@@ -151,7 +152,7 @@ export function isInHall(order: SignedOrder | null, id: string): boolean {
   return ![...facilitatorsOf(order), ...order.door.hall.members].includes(id as MemberId);
 }
 
-/** Whether `a` replaces `b`, which is of the same room and founder (rule 4). Any order replaces `null`. */
+/** Whether `a` replaces `b`, which is of the same room and founder (rule 4). Any policy replaces `null`. */
 export function outranks(a: SignedOrder, b: SignedOrder | null): boolean {
   if (!b) return true;
   const difference =

@@ -22,7 +22,7 @@ import {
 export const emptyRoomMs = 30 * 60_000;
 /**
  * So many unused rooms that tabs have rebuilt with one code are given up, and `resume` makes them again. Stops a script
- * with many keys from growing the message in which one process tells another all rooms of a code. Other rooms do not
+ * with many keys from growing the message in which one process sends another all rooms of a code. Other rooms do not
  * count: the script would learn from the loss of its own rooms that the code is in use.
  */
 export const roomsPerCodeMax = 8;
@@ -45,9 +45,9 @@ interface Happened extends RoomName {
 
 export interface Entering extends Happened, Entrant {
   readonly type: 'create' | 'join' | 'resume';
-  /** The order that came with a `resume`, if it may be news. */
+  /** The policy that came with a `resume`, if it may be newer than the room's. */
   readonly order: SignedOrder | null;
-  /** Whether a `resume` came with an order, be it news or not. */
+  /** Whether a `resume` came with a policy, newer or not. */
   readonly followsOrder?: boolean;
 }
 
@@ -105,7 +105,7 @@ export function dropRoom(directory: RoomDirectory, room: Room): void {
   else directory.byCode.delete(room.code);
 }
 
-/** Whether `entry` makes its room if there is none. That takes the founder's signature: of the entry, or of an order. */
+/** Whether `entry` makes its room if there is none. That takes the founder's signature: of the entry, or of a policy. */
 export function mayMakeRoom({ type, member, founder, order }: Entering): boolean {
   return type !== 'join' && (member.id === founder || order !== null);
 }
@@ -137,7 +137,7 @@ function stepEntry(directory: RoomDirectory, event: Entering, now: number): Room
   const { type, member, connection, at, version, wiped, order, followsOrder = false } = event;
   const room = roomAt(directory, event) ?? makeRoom(directory, event, now);
   if (!room) return refuse(connection, 'no-such-room');
-  // The order comes first: those whom it puts out must not hear of this member.
+  // The policy comes first: those whom it puts out must not learn of this member.
   const obeyed = order ? obey(room, order, now) : [];
   const how = type === 'resume' ? 'returning' : 'new';
   return [

@@ -13,7 +13,7 @@ function hasPrototypeKey(value: unknown, depth = 0): boolean {
   return Object.values(value).some((inner) => hasPrototypeKey(inner, depth + 1));
 }
 
-/** The longest order has some 600 values, and the news of 128 guests some 640. */
+/** The longest policy has some 600 values, and a batch of 128 guests some 640. */
 const valuesOfMessageMax = 1_024;
 
 /**
@@ -37,7 +37,7 @@ export function parseSmallJson(text: string, valuesMax = valuesOfMessageMax): un
   }
 }
 
-/** What `text` says, or `null` when it is not a message. Never throws; `text` is bounded by the socket. */
+/** The message in `text`, or `null` when it is none. Never throws; `text` is bounded by the socket. */
 export function parseToServer(text: string): ToServer | null {
   const value = parseSmallJson(text);
   if (hasPrototypeKey(value)) return null;

@@ -8,7 +8,10 @@ export interface Known {
   readonly holdsName: boolean;
 }
 
-/** By member id, oldest first. It also knows who holds each look, so that a check takes no longer in a full hall. */
+/**
+ * By member id, oldest first. It also knows who holds each skeleton (names.ts), so that a check takes no longer in a
+ * full hall.
+ */
 export class KnownNames extends Map<string, Known> {
   readonly #holders = new Map<string, Set<string>>();
 

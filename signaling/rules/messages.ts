@@ -21,7 +21,7 @@ export const signalingLimits = {
   messageBytesMax: 65_536,
   signalCharactersMax: 60_000,
   membersPerRoomMax: 64,
-  /** Guests in the hall of one room. As many may wait for approval while an order keeps the hall open. */
+  /** Guests in the hall of one room. As many may wait for approval while a policy keeps the hall open. */
   hallGuestsMax: 1_500,
   /** Guests who wait for approval in one room. One more displaces the one that has waited longest, who asks again. */
   waitingPerRoomMax: 128,
@@ -108,7 +108,7 @@ export const linkedSchema = v.pipe(
 /** The build of a tab, such as `0.3.0+5f0c2a91d7e4`. The server only compares versions, and shows them to nobody. */
 export const versionSchema = v.pipe(v.string(), v.regex(/^[\w.+-]{0,64}$/));
 
-/** What every entry says. */
+/** The fields of every entry. */
 const entering = {
   member: memberSchema,
   proof: signatureSchema,
@@ -129,8 +129,8 @@ export const toServerSchema = v.variant('type', [
     ...entering,
   }),
   /**
-   * Comes back to a room this tab was in, with the newest order that it knows. A restarted server makes the room again
-   * from that order, or for the founder itself.
+   * Comes back to a room this tab was in, with the newest policy that it knows. A restarted server makes the room again
+   * from that policy, or for the founder itself.
    */
   v.strictObject({
     type: v.literal('resume'),
@@ -145,10 +145,10 @@ export const toServerSchema = v.variant('type', [
     to: memberIdSchema,
     data: v.pipe(v.string(), v.maxLength(signalingLimits.signalCharactersMax)),
   }),
-  /** An order of the sender's room. Its signatures count, not who carries it. */
+  /** A policy of the sender's room. Its signatures count, not who sends it. */
   v.strictObject({ type: v.literal('order'), order: orderSchema }),
   /**
-   * From a facilitator: all who have made a link, and the `guests` who have spoken to it from the hall. In a full room
+   * From a facilitator: all who have made a link, and the `guests` who have sent it a message from the hall. In a full room
    * they keep their places; others may lose theirs.
    */
   v.strictObject({
@@ -241,8 +241,8 @@ export const toTabSchema = v.variant('type', [
     delegation: v.exactOptional(delegationSchema),
   }),
   /**
-   * The receiver is a guest in the hall. It hears nothing of others. This comes again when the delegation changes. An
-   * order can move a person at any time: a guest then gets `joined`, and a member gets this.
+   * The receiver is a guest in the hall. It learns nothing of others. This comes again when the delegation changes. A
+   * policy can move a person at any time: a guest then gets `joined`, and a member gets this.
    */
   v.strictObject({
     type: v.literal('inHall'),
@@ -250,7 +250,7 @@ export const toTabSchema = v.variant('type', [
     founder: memberIdSchema,
     /** As in `joined`. */
     delegation: v.exactOptional(delegationSchema),
-    /** To a tab that was a member: the room's order, by which it can check that it belongs there. */
+    /** To a tab that was a member: the room's policy, by which it can check that it belongs there. */
     order: v.exactOptional(orderSchema),
   }),
   /**
@@ -266,7 +266,7 @@ export const toTabSchema = v.variant('type', [
   /** Somebody joined, or came back on a new connection. */
   v.strictObject({ type: v.literal('arrived'), member: presentSchema }),
   v.strictObject({ type: v.literal('departed'), member: memberIdSchema }),
-  /** The receiver waits for approval. It hears nothing else until `joined` or an error. */
+  /** The receiver waits for approval. It gets nothing else until `joined` or an error. */
   v.strictObject({ type: v.literal('wait') }),
   /** For facilitators: guests who began to wait, and guests who no longer do. */
   v.strictObject({
@@ -281,7 +281,7 @@ export const toTabSchema = v.variant('type', [
     error: v.picklist(Object.keys(signalingErrors) as SignalingError[]),
     /** For a `signal` or a relayed frame that could not be delivered: whom it was for. */
     about: v.optional(memberIdSchema),
-    /** For `removed` and `room-locked`, to a tab that was in the room: the order that says so. */
+    /** For `removed` and `room-locked`, to a tab that was in the room: the policy that says so. */
     order: v.exactOptional(orderSchema),
   }),
 ]);

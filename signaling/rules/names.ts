@@ -87,7 +87,7 @@ const alike = new Map(
     ?.map(([letter = '', taken = '']) => [letter, taken]),
 );
 
-/** `name` as it looks, regardless of its scripts, width, spaces and invisible characters. */
+/** The skeleton of `name` (UTS #39): how it looks, regardless of its scripts, width, spaces and invisible characters. */
 const look = (name: string): string =>
   name
     .normalize('NFKD')
@@ -99,7 +99,7 @@ const look = (name: string): string =>
 /** Replaces Latin letters and digits that look alike in many fonts; this needs their original case. */
 const strokes = (shape: string): string => shape.replace(/[I1|]/g, 'l').replace(/0/g, 'O');
 
-/** Two names that people would confuse have one of these texts in common. Case makes no difference; accents do. */
+/** Two names that people would confuse have one of these skeletons in common. Case makes no difference; accents do. */
 export function looksOf(name: string): readonly string[] {
   const shape = look(name);
   return [`lower ${shape.toLowerCase()}`, `strokes ${strokes(shape)}`];

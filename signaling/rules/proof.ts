@@ -1,4 +1,4 @@
-/** Checks that a tab holds the key behind its id, and that a facilitator has signed the order that it brings. */
+/** Checks that a tab holds the key behind its id, and that a facilitator has signed the policy that it brings. */
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import { memberIdOf } from '#protocols/shared/contract/keys.ts';

@@ -22,7 +22,7 @@ export const rates = {
    * open, it takes 84 days to find one of 30^6 codes.
    */
   guessesPerAddress: { burst: 256, perSecond: 0.1 },
-  /** Entries and orders: a facilitator approves guests one by one. Stops signatures sent to burn the CPU. */
+  /** Entries and policies: a facilitator approves guests one by one. Stops signatures sent to burn the CPU. */
   entriesPerSocket: { burst: 12, perSecond: 0.5 },
   /** A full room enters four times over. Stops a script with new keys: every tab makes a connection for each. */
   newcomersPerRoom: { burst: 256, perSecond: 2 },

@@ -47,7 +47,7 @@ export interface Entrant extends Present {
 export interface Room extends RoomName {
   /** Made from a `resume`, so its code is a tab's choice. `false`: a server drew the code for this room. */
   rebuilt: boolean;
-  /** The newest order that a tab has brought. `null`: none yet, and the door is open. */
+  /** The newest policy that a tab has brought. `null`: none yet, and the door is open. */
   order: SignedOrder | null;
   /** All of `present` and `hall` have this version. `null`: no facilitator has entered since the room was rebuilt. */
   runs: RoomVersion | null;
@@ -55,7 +55,7 @@ export interface Room extends RoomName {
   readonly present: Map<string, Present>;
   /** By connection: the id of its member. */
   readonly seats: Map<ConnectionId, string>;
-  /** `false` at a PeerServer, where a tab runs these rules. Then `hall` stays empty, whatever an order says. */
+  /** `false` at a PeerServer, where a tab runs these rules. Then `hall` stays empty, whatever a policy says. */
   readonly hasHall: boolean;
   /** Guests in the hall, by member id, earliest first. `order` admits all of them. Disjoint from `present`. */
   readonly hall: Map<string, Present>;
@@ -65,9 +65,9 @@ export interface Room extends RoomName {
   readonly waiting: Map<string, Entrant>;
   /** All who were in. Holds everybody of `present` and `hall`. */
   readonly known: KnownNames;
-  /** Ids of those who have made a link, as a facilitator last said. */
+  /** Ids of those who have made a link, as a facilitator last reported. */
   linked: ReadonlySet<string>;
-  /** Short ids of those who have spoken from the hall, as a facilitator last said. */
+  /** Short ids of those who have sent a message from the hall, as a facilitator last reported. */
   heard: ReadonlySet<string>;
   /** Entries of people whom no facilitator knows. It runs by the events' own times, so all processes agree. */
   newcomers: Bucket;
@@ -147,7 +147,7 @@ export const connectionsOf = ({ seats, hallSeats, waiting }: Room): readonly Con
 export const hasRoomsVersion = ({ runs }: Room, { version }: Present): boolean =>
   runs === null || runs.version === version;
 
-/** What the door says to `arrival`. A member that wiped its disk has a new key, so it may ask even at a locked door. */
+/** The door's decision about `arrival`. A member that wiped its disk has a new key, so it may ask even at a locked door. */
 export function admissionAt({ order }: Room, { member, wiped }: Entrant): Admission {
   const admission = admissionOf(order, member.id);
   return admission === 'locked' && wiped ? 'waiting' : admission;

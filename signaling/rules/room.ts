@@ -1,7 +1,8 @@
 /**
- * The rules of one room: who is a member, who is in the hall, who waits, who is told, who is refused. Pure: connections are ids, time is
- * passed in, and the messages to send are returned as a list. The door is what the newest signed order says
- * (authority.ts); no unsigned message changes it. Only tabs of the facilitator's version are introduced to each other.
+ * The rules of one room: who is a member, who is in the hall, who waits, who is notified, who is refused. Pure:
+ * connections are ids, time is passed in, and the messages to send are returned as a list. The door is what the newest
+ * signed policy says (authority.ts); no unsigned message changes it. Only tabs of the facilitator's version are
+ * introduced to each other.
  */
 import { admissionOf, isInHall, outranks, type SignedOrder } from './authority.ts';
 import {
@@ -42,7 +43,7 @@ const errorOf = { removed: 'removed', locked: 'room-locked' } as const;
 interface Entry {
   /** Whether the tab says that it was in before. */
   readonly how: 'new' | 'returning';
-  /** Whether it says that it follows an order, as a member does. It may have links then. */
+  /** Whether it says that it follows a policy, as a member does. It may have links then. */
   readonly followsOrder?: boolean;
   readonly now: number;
 }
@@ -75,7 +76,7 @@ function answer(room: Room, arrival: Entrant, { how, followsOrder, now }: Entry)
   const { member, connection, version } = arrival;
   const admission = admissionAt(room, arrival);
   if (admission === 'removed' || admission === 'locked') {
-    // An order tells the founder's id and who is on the list: strangers get none.
+    // A policy reveals the founder's id and who is on the list: strangers get none.
     return refuse(connection, errorOf[admission], how === 'returning' ? proofOf(room) : {});
   }
   if (!hasRoomsVersion(room, arrival)) return refuse(connection, 'other-version');
@@ -104,7 +105,7 @@ function answer(room: Room, arrival: Entrant, { how, followsOrder, now }: Entry)
 const proofOf = ({ order }: Room): { order?: SignedOrder } => (order ? { order } : {});
 
 /**
- * A member leaves its links only for a signed order, and may have no link with anybody who has it. So it gets the order
+ * A member leaves its links only for a signed policy, and may have no link with anybody who has it. So it gets the policy
  * with its `inHall`. The guests of the hall get none: they are too many, and have no links.
  */
 const withProof = (room: Room, outgoing: readonly RoomOutput[]): RoomOutput[] =>
@@ -120,7 +121,7 @@ const isFullFor = ({ present }: Room, id: string): boolean =>
   !present.has(id) && present.size >= membersPerRoomMax;
 
 /**
- * Whether `id` belongs into the hall: by order, or because it finds no place as a member. Where there is a hall, a
+ * Whether `id` belongs into the hall: by policy, or because it finds no place as a member. Where there is a hall, a
  * stranger displaces no member: each of hundreds who come at once would push out one who came a moment earlier.
  */
 function goesToHall(room: Room, id: string): boolean {
@@ -205,7 +206,7 @@ function wait(room: Room, arrival: Entrant): RoomOutput[] {
   return [...queue(room, arrival), { to: arrival.connection, message: { type: 'wait' } }];
 }
 
-/** Adds a guest to those who wait, and tells the facilitators. */
+/** Adds a guest to those who wait, and notifies the facilitators. */
 export function queue(room: Room, arrival: Entrant): RoomOutput[] {
   const outgoing: RoomOutput[] = [];
   const stale = room.waiting.get(arrival.member.id);
@@ -234,7 +235,7 @@ const tellFacilitators = (room: Room, message: ToTab): RoomOutput[] =>
 const hallNews = (to: ConnectionId, news: News<PresentMember>): RoomOutput[] =>
   inBatches(news).map((batch) => ({ to, message: { type: 'hall', ...batch } }));
 
-/** Tells a facilitator who waits, and who is in the hall. */
+/** Sends a facilitator the lists of who waits, and who is in the hall. */
 function showGuests({ waiting, hall }: Room, to: ConnectionId): RoomOutput[] {
   const applicants = inBatches({ came: [...waiting.values()].map(applicantOf), left: [] });
   return [
@@ -244,7 +245,7 @@ function showGuests({ waiting, hall }: Room, to: ConnectionId): RoomOutput[] {
 }
 
 /**
- * Follows `order` if it is newer than the room's: puts out those whom it does not admit, moves people between hall and
+ * Applies `order` if it is newer than the room's: puts out those whom it does not admit, moves people between hall and
  * members, and answers those who wait. Its signatures have been checked.
  */
 export function obey(room: Room, order: SignedOrder, now: number): RoomOutput[] {
@@ -327,7 +328,7 @@ function putOut(to: ConnectionId, error: SignalingError, details: Details = {}):
   return [...refuse(to, error, details), { to, close: 'putOut' }];
 }
 
-/** Seats a member, and ends its stale connection. */
+/** Adds a member, and ends its stale connection. */
 export function seat(room: Room, person: Present): RoomOutput[] {
   const { member, connection } = person;
   const outgoing = [...replaceStale(room, person), ...vacateHall(room, member.id)];
@@ -337,7 +338,7 @@ export function seat(room: Room, person: Present): RoomOutput[] {
   return outgoing;
 }
 
-/** Seats a guest in the hall, ends its stale connection, and tells the facilitators. */
+/** Adds a guest to the hall, ends its stale connection, and notifies the facilitators. */
 export function seatInHall(room: Room, person: Present): RoomOutput[] {
   const { member, connection } = person;
   const outgoing = [...replaceStale(room, person), ...vacateMember(room, member.id)];

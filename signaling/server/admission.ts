@@ -1,5 +1,5 @@
 /**
- * Takes entries and orders from a socket to the rooms, after it has checked their signatures. A hall shares one address,
+ * Takes entries and policies from a socket to the rooms, after it has checked their signatures. A hall shares one address,
  * so only typed codes are ever refused for what others there did.
  */
 import { createPublicKey, verify } from 'node:crypto';
@@ -37,7 +37,7 @@ export function admit(context: ServerContext, guest: Guest, message: EntryMessag
   if (type === 'create') return rooms.create(guest, entry);
   if (message.founder === undefined) return admitTyped(context, guest, code, entry);
   const name = { code, founder: message.founder };
-  // A room that returns brings the same order 64 times.
+  // A room that returns brings the same policy 64 times.
   const order = type === 'resume' && message.order;
   if (!order) return rooms.enter(guest, name, entry);
   const ofMember = { ...entry, followsOrder: true };
@@ -56,7 +56,7 @@ function admitTyped(context: ServerContext, guest: Guest, code: string, entry: E
   });
 }
 
-/** Passes on an order that a member brings, if it is signed and newer than the room's. */
+/** Passes on a policy that a member brings, if it is signed and newer than the room's. */
 export function carryOrder(context: ServerContext, guest: Guest, order: SignedOrder): void {
   const { rooms, now } = context;
   const { room } = guest;
@@ -75,7 +75,7 @@ function isSignedAtCost(
 ): boolean {
   guest.meter.charge(2 * costs.signature);
   if (!isValidSignature(order, room, verifyNatively)) return false;
-  // The order is applied to each guest in the hall, who may also be told of it.
+  // The policy is applied to each guest in the hall, who may also be notified.
   guest.meter.charge((roomAt(directory, room)?.hall.size ?? 0) * costs.text);
   return true;
 }

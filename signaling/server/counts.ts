@@ -5,7 +5,10 @@ import type { BusStatus } from '../cluster/bus.ts';
 export type LabelledCounts = Map<string, number>;
 
 export interface ServerCounts {
-  /** Messages received, by type; frames as `relayed`, `from-hall` or `to-hall`; also `malformed`, `dropped` (too fast) and `unread` (too many wait for the receiver). */
+  /**
+   * Messages received, by type; frames as `relayed`, `from-hall` or `to-hall`; also `malformed`, `dropped` (too fast)
+   * and `unread` (too many wait for the receiver).
+   */
   readonly messages: LabelledCounts;
   /** Errors sent to tabs, by name. */
   readonly refusals: LabelledCounts;

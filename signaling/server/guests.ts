@@ -41,7 +41,7 @@ export interface Guest {
   readonly entries: Bucket;
   /** Only a facilitator gets any. */
   readonly hallNews: HallNews;
-  /** Called before it is told that it is in a room. */
+  /** Called before it gets `joined` or `inHall`. */
   readonly onJoined: (joined: Joined) => void;
   /** When it connected, ms. */
   readonly since: number;

@@ -3,13 +3,13 @@ import type { PresentMember, ToTab } from '../rules/messages.ts';
 import { inBatches, type News } from '../rules/news.ts';
 import type { ServerPlatform } from './platform.ts';
 
-/** How long news waits for more, in ms. */
+/** How long a change waits for more, in ms. */
 const collectMs = 100;
 
 export class HallNews {
   /** By member id: the guest, or `null` if it has left. Only the last change of each counts. */
   readonly #changes = new Map<string, PresentMember | null>();
-  /** Cancels the timer; `null` while no news waits. */
+  /** Cancels the timer; `null` while no change waits. */
   #cancel: (() => void) | null = null;
 
   constructor(
@@ -23,7 +23,7 @@ export class HallNews {
     this.#cancel ??= this.platform.after(collectMs, () => this.flush());
   }
 
-  /** Whether news of this guest has not been sent yet. */
+  /** Whether a change about this guest has not been sent yet. */
   isAbout(id: string): boolean {
     return this.#changes.has(id);
   }

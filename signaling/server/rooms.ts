@@ -1,9 +1,9 @@
 /**
- * The rooms of this process. It turns what a guest does into an event, steps the room's rules with it (rules/room.ts),
+ * The rooms of this process. It turns what a client does into an event, steps the room's rules with it (rules/room.ts),
  * and sends their output to the sockets.
  *
  * Events pass through a {@link RoomReplication}, so that several processes can share a room. In a lone process, that
- * changes nothing: `subscribe` calls back at once, and a published event or a parcel comes straight back.
+ * changes nothing: `subscribe` calls back at once, and a published event or an envelope comes straight back.
  */
 import { outranks, type SignedOrder, type RoomName } from '../rules/authority.ts';
 import type { BusPayload, Parcel } from '../cluster/bus-messages.ts';
@@ -52,9 +52,9 @@ export interface RoomsOptions {
 }
 
 type OmitInEach<E, Keys extends PropertyKey> = E extends unknown ? Omit<E, Keys> : never;
-/** What a guest says of itself at the door. */
+/** What a client claims about itself at the door. */
 export type EntryRequest = Omit<Entering, keyof RoomName | 'at' | 'connection'>;
-/** What a guest does in a room, or while it waits for one. */
+/** What a client does in a room, or while it waits for one. */
 type Act = OmitInEach<Exclude<DirectoryEvent, Entering>, keyof RoomName | 'at' | 'connection'>;
 
 export class Rooms {
@@ -95,7 +95,7 @@ export class Rooms {
     });
   }
 
-  /** Admits `guest`, whichever process has its room, or tells it why not. Other rooms with its code do not matter. */
+  /** Admits `guest`, whichever process has its room, or sends it an error. Other rooms with its code do not matter. */
   enter(guest: Guest, name: RoomName, entry: EntryRequest): void {
     this.#lookUp(guest, name.code, () => this.#publishEntry(guest, name, entry));
   }
@@ -136,7 +136,7 @@ export class Rooms {
     return this.roomOf(guest)?.seats.get(guest.id) ?? null;
   }
 
-  /** Passes something of `guest` to the person `to` of its room, or answers that it is not there. */
+  /** Forwards a payload of `guest` to the person `to` of its room, or answers that it is not there. */
   pass(guest: Guest, to: string, load: BusPayload): void {
     const notThere = (): void => this.#deliver(refuse(guest.id, 'not-there', { about: to }));
     const room = this.roomOf(guest);
@@ -150,7 +150,7 @@ export class Rooms {
     this.#replication.sendParcel(processOf(target.connection), parcel, notThere);
   }
 
-  /** Passes a frame to all guests in the hall. It travels once to each process that has some of them. */
+  /** Forwards a frame to all guests in the hall. It travels once to each process that has some of them. */
   passToHall({ code, founder, hallSeats }: Room, frame: Buffer): void {
     const parcel: Parcel = { code, founder, to: wholeHall, frame };
     for (const process of new Set([...hallSeats.keys()].map(processOf))) {
@@ -228,7 +228,7 @@ export class Rooms {
     if ('member' in event && processOf(event.connection) === bus.process) this.#entered(event);
   }
 
-  /** An entry of this process has been stepped: the guest is in, or waits, or has been told why not. */
+  /** An entry of this process has been stepped: the client is in, or waits, or has got an error. */
   #entered({ code, founder, connection }: Entering): void {
     this.#countEntry(code, -1);
     const guest = this.#options.guests.get(connection);

@@ -72,7 +72,7 @@ export interface SignalingServer {
   stats(): { rooms: number; connections: number; relayedBytes: number; bus: BusStatus };
   /** For Prometheus. */
   metrics(): string;
-  /** Says goodbye to all, waits a second at most, and cuts the rest. */
+  /** Closes all sockets, waits a second at most, and cuts the rest. */
   close(): Promise<void>;
 }
 
@@ -226,7 +226,7 @@ function onJoined(context: SocketsContext, guest: Guest, joined: Joined): void {
   if (!room || id === undefined) return;
   if (joined.type === 'inHall') return guest.meter.enterHall(directoryKey(room), id);
   guest.meter.enter(directoryKey(room), id);
-  // Every member is told of it, and a facilitator is told of every guest.
+  // Every member is notified of it, and a facilitator of every guest.
   const guests = isFacilitator(room, id) ? room.hall.size : 0;
   guest.meter.charge(joined.members.length * costs.text + guests * costs.frame);
   giveTurn(context, guest, id);
@@ -242,7 +242,7 @@ interface Refusal {
   readonly close: 'crowded' | 'strangeOrigin';
 }
 
-/** Refuses a connection before it becomes a guest. */
+/** Refuses a connection before it becomes a client. */
 function refuseUpgrade({ sockets, counts }: SocketsContext, upgrade: Upgrade, why: Refusal): void {
   increment(counts.refusals, why.error);
   increment(counts.hangUps, why.close);

@@ -21,7 +21,7 @@ export const printable = (line: string): string => line.replace(unprintable, esc
 
 const progress = new ProgressLine(process.stderr);
 
-/** Says on the standard error what long work does now. It is cheap enough to call a thousand times a second. */
+/** Shows the progress of long work on the standard error. It is cheap enough to call a thousand times a second. */
 export const showProgress = (text: string): void => progress.update(printable(text));
 
 /** Shows which share of `what`, from 0 to 1, is done. */
@@ -38,7 +38,7 @@ export function print(line: string): void {
 /** Prints a text of our own that has several lines. A stranger's text goes to {@link print}, so that it cannot begin a line. */
 export const printLines = (text: string): void => text.split('\n').forEach(print);
 
-/** Prints one line on the standard error: an error, or a note that is no part of the result. */
+/** Prints one line on the standard error: an error, or a message that is no part of the result. */
 export function warn(line: string): void {
   const cut = line.length > errorCharactersMax ? `${line.slice(0, errorCharactersMax)}…` : line;
   progress.interrupt(() => console.error(printable(cut)));
@@ -47,7 +47,7 @@ export function warn(line: string): void {
 const pieceBytes = 1_048_576;
 
 /**
- * Reads piece by piece, because a pipe or a device has no size.
+ * Reads in chunks, because a pipe or a device has no size.
  *
  * @throws BadArguments if `file` cannot be read, OverBudget if it has more than `bytesMax`
  */

@@ -21,7 +21,7 @@ export async function runJudge(
       });
       results[i] = judged;
       shares[i] = 1;
-      // The table needs all files, so each verdict is first a note.
+      // The table needs all files, so each verdict goes to the standard error first.
       if (files.length > 1) warn(`${file}: ${judged.result}`);
     }
   }

@@ -1,4 +1,4 @@
-/** A job that starts quickly, because it loads no protocol. It doubles each portion, and dies of a zero. */
+/** A worker that starts quickly, because it loads no protocol. It doubles each number, and dies of a zero. */
 process.on('message', (portion: number) => {
   if (portion === 0) process.exit(1);
   process.send?.(2 * portion);

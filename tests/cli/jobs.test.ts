@@ -36,7 +36,7 @@ if (isFullSize) {
   });
 }
 
-test('a process answers each portion once, and its death ends the work', async () => {
+test('a process answers each batch once, and its death ends the work', async () => {
   const workforce = { jobs: 1, worker: new URL('./doubling-job.ts', import.meta.url), config: {} };
   const shares: number[] = [];
   const work = workOver(workforce, [1, 2, 0, 3].values(), (share: number) => shares.push(share));

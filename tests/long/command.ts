@@ -1,4 +1,4 @@
-/** The long checks. Each is a subcommand of `stress`, with only the options that it reads. */
+/** The stress checks. Each is a subcommand of `stress`, with only the options that it reads. */
 import { Option } from '@commander-js/extra-typings';
 import { BadArguments } from '#cli/command.ts';
 import { integerOption } from '#cli/options.ts';

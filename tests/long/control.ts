@@ -1,6 +1,6 @@
 /**
- * Detects delays that the overloaded machine causes. In each tab, a control worker only sends a message to its page
- * every 50 ms. Heartbeats take the same path. So if the control falls silent and an election follows, the machine
+ * Detects delays that the overloaded machine causes. In each tab, a worker only sends a message to its page
+ * every 50 ms. Heartbeats take the same path. So if this worker falls silent and an election follows, the machine
  * caused it.
  */
 import type { Tab } from './tab.ts';
@@ -11,7 +11,7 @@ const stallMsMin = 150;
 /** Longest time between the end of a silence and an election that it caused. */
 const effectMs = 1_000;
 
-/** A silence of the control, in wall-clock time. */
+/** A silence of the worker, in wall-clock time. */
 interface Stall {
   readonly endedAt: number;
   readonly ms: number;
@@ -42,7 +42,7 @@ export async function startControl(tab: Tab): Promise<void> {
 const stallsOf = (tab: Tab): Promise<Stall[]> =>
   tab.inPage((page) => (page as unknown as ControlledPage).stalls);
 
-/** Describes the elections since `since` (wall-clock time), and how many of them a control's silence explains. */
+/** Describes the elections since `since` (wall-clock time), and how many of them a stall explains. */
 export async function electionsInWords(tabs: readonly Tab[], since: number): Promise<string> {
   const stalls = (await Promise.all(tabs.map(stallsOf))).flat();
   const sightings = await Promise.all(

@@ -16,11 +16,11 @@ import { merged, verify } from './verify.ts';
 const replicas = 3;
 const load: Load = { inFlight: 8, thinkMs: 120 };
 const killsPerRoom = 125;
-/** Mean time in ms between two strikes; each may kill more than one replica. */
+/** Mean time in ms between two rounds of kills; each may kill more than one replica. */
 const blowMs = 650;
 /** Longest downtime of a replica, in ms. */
 const downMsMax = 600;
-/** Share of strikes that kill two at once, and of restarts that are killed during the start. */
+/** Share of rounds that kill two at once, and of restarts that are killed during the start. */
 const pairs = 0.12;
 const startUps = 0.15;
 const startUpMsMax = 120;

@@ -13,7 +13,7 @@ interface AllOptions {
   readonly watchers: number;
 }
 
-/** The options of one long check: those that always have a value, and those that have no default. */
+/** The options of one stress check: those that always have a value, and those that have no default. */
 export type LongOptions<
   Always extends keyof AllOptions,
   Optional extends keyof AllOptions = never,

@@ -1,4 +1,4 @@
-/** `npm run lab -- stress`: runs one of the long checks. */
+/** `npm run lab -- stress`: runs one of the stress checks. */
 import { BadArguments, endProgress } from '#cli/command.ts';
 import { oneOf } from '#cli/options.ts';
 import { protocolNames } from '#protocols/registry.ts';

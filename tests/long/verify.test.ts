@@ -1,4 +1,4 @@
-/** Tests the verification of the long checks, with one good room and every kind of bad room. */
+/** Tests the verification of the stress checks, with one good room and every kind of bad room. */
 import { describe, expect, test } from 'vitest';
 import type { Evidence, Row } from './probe/types.ts';
 import { verify } from './verify.ts';

@@ -50,7 +50,7 @@ export class RealWindow {
       flatten: true,
     });
     await cdp.send('Page.enable', {}, sessionId);
-    // The control is a worker created from text, which the page's security policy forbids.
+    // The stall detector is a worker created from text, which the page's security policy forbids.
     await cdp.send('Page.setBypassCSP', { enabled: true }, sessionId);
     await cdp.send(
       'Page.addScriptToEvaluateOnNewDocument',

@@ -1,4 +1,4 @@
-/** The changes that Stryker's mutators can make to a file, and the code that can switch them on. */
+/** The mutants that Stryker can make of a file, and the code that can switch them on. */
 import { createHash } from 'node:crypto';
 import { Instrumenter } from '@stryker-mutator/instrumenter';
 import { textOf } from './subjects.ts';
@@ -15,14 +15,14 @@ export interface Change {
   readonly location: { readonly start: Position; readonly end: Position };
   readonly before: string;
   readonly after: string;
-  /** Names the change by the text of its line, so that it keeps its name when lines above it come and go. */
+  /** Names the mutant by the text of its line, so that it keeps its name when lines above it come and go. */
   readonly key: string;
 }
 
 export interface Switched {
-  /** The instrumented text of each file that has a change. */
+  /** The instrumented text of each file that has a mutant. */
   readonly sources: Readonly<Record<string, string>>;
-  /** For each change, the id that switches it on. */
+  /** For each mutant, the id that switches it on. */
   readonly ids: readonly string[];
 }
 
@@ -48,7 +48,7 @@ function textAt(lines: readonly string[], { start, end }: Change['location']): s
   return touched.join('\n').slice(start.column);
 }
 
-/** All possible changes of `files`, and the number of those that were left out as wording. */
+/** All possible mutants of `files`, and the number of those that were left out as wording. */
 export async function changesIn(
   files: readonly string[],
   read = textOf,
@@ -69,7 +69,7 @@ export async function changesIn(
   return { changes, wording: mutants.length - changes.length };
 }
 
-/** `count` of the changes, each with the same chance, in their original order. */
+/** `count` of the mutants, each with the same chance, in their original order. */
 export function draw(changes: readonly Change[], count: number, seed: number): Change[] {
   const lots = changes.map((change) => ({
     change,

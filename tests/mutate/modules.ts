@@ -1,5 +1,5 @@
 /**
- * Loads the project's modules. Node evaluates a module once, but a test file must run again for each change, and a change
+ * Loads the project's modules. Node evaluates a module once, but a test file must run again for each mutant, and a mutant
  * of a schema or a constant needs all modules evaluated again. Packages are left to Node.
  */
 import { readFileSync } from 'node:fs';

@@ -1,4 +1,4 @@
-/** A worker process as the main process sees it. It starts again after a change that made it run for ever. */
+/** A worker process as the main process sees it. It starts again after a mutant that made it run for ever. */
 import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import type { Order, Report, Setup } from './worker.ts';
@@ -49,7 +49,7 @@ export class Runner {
     throw new Error(`The worker ended with ${signalCode ?? exitCode}.\n${worker.errors}`);
   }
 
-  /** Ends the process. The next order starts a new one. */
+  /** Ends the process. The next request starts a new one. */
   stop(): void {
     this.worker?.process.kill();
     this.worker = undefined;

@@ -14,7 +14,7 @@ export interface Subject {
   readonly files: readonly string[];
   /** The test files that were written for it. */
   readonly ownTests: readonly string[];
-  /** Other test files that count. They run only if the own tests leave a change alive. */
+  /** Other test files that count. They run only if the own tests leave a mutant alive. */
   readonly otherTests: readonly string[];
   /** The protocols of the registry that run its code. In a table of protocols, only their rows run. */
   readonly protocols: readonly string[];

@@ -1,4 +1,4 @@
-/** Finds out which changes the tests notice. */
+/** Finds out which mutants the tests kill. */
 import { createHash } from 'node:crypto';
 import { protocolNames } from '#protocols/registry.ts';
 import { more as onlyInTests } from '../protocols/small/more.ts';
@@ -16,7 +16,7 @@ export interface Verdict {
 
 export interface Options {
   readonly jobs: number;
-  /** The processor time that the own tests may take for one change, and the other tests again. */
+  /** The processor time that the own tests may take for one mutant, and the other tests again. */
   readonly cpuMsPerChange: number;
   progress(line: string): void;
 }
@@ -37,7 +37,7 @@ type Baseline = ReadonlyMap<string, Report>;
 const fastMs = 100;
 const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 
-/** The tests that reach a change, the cheapest first. What runs at load or outside a test reaches all tests. */
+/** The tests that reach a mutant, the cheapest first. What runs at load or outside a test reaches all tests. */
 function batchesFor(id: string, atLoad: boolean, baseline: Baseline): Batch[] {
   const batches = [...baseline].flatMap(([file, { passed, outside }]) => {
     const reaching = passed.filter(({ hits }) => atLoad || outside.hits[id] || hits[id]);
@@ -56,7 +56,7 @@ function batchesFor(id: string, atLoad: boolean, baseline: Baseline): Batch[] {
 }
 
 /**
- * Runs a batch with a change. A failure counts only if the same tests pass without the change.
+ * Runs a batch with a mutant. A failure counts only if the same tests pass without it.
  *
  * @param loadMs the time to load all modules, which the batch may have to do first
  */
@@ -78,7 +78,7 @@ async function attempt(
   const tests = failure.test ? batch.tests.slice(0, batch.tests.indexOf(failure.test) + 1) : [];
   if (!(await runner.run({ ...control, tests })).failure) return 'killed';
 
-  // The test needs the tests before it, or a change has left something in a cache.
+  // The test needs the tests before it, or a mutant has left something in a cache.
   runner.stop();
   const whole = { id: change.id, atLoad: true, hitsMax: Number.MAX_SAFE_INTEGER };
   const again = await runner.run({ file: batch.file, change: whole, cpuMsMax: 600_000 });

@@ -1,4 +1,4 @@
-/** The process that runs the tests, with Vitest's own runner and assertions. It stays alive from change to change. */
+/** The process that runs the tests, with Vitest's own runner and assertions. It stays alive from mutant to mutant. */
 import { join } from 'node:path';
 import { runInThisContext } from 'node:vm';
 import { Worker } from 'node:worker_threads';
@@ -23,12 +23,12 @@ export interface Order {
   readonly tests?: readonly string[];
   /** The names of tests not to run. */
   readonly except?: readonly string[];
-  /** The change to switch on. If `atLoad`, it gets modules of its own. */
+  /** The mutant to switch on. If `atLoad`, it gets modules of its own. */
   readonly change?: { readonly id: string; readonly atLoad: boolean; readonly hitsMax: number };
   readonly cpuMsMax: number;
 }
 
-/** How often the place of each change was reached. */
+/** How often the place of each mutant was reached. */
 export type Hits = Readonly<Record<string, number>>;
 
 export interface Passed {

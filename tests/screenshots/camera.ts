@@ -1,4 +1,4 @@
-/** Photographs one screen on each device and in each colour scheme, without loading it again. */
+/** Takes screenshots of one screen on each device and in each colour scheme, without loading it again. */
 import type { BrowserContext, Locator, Page } from '@playwright/test';
 import { lever, press } from '../e2e/helpers/room.ts';
 import { projector } from '../e2e/helpers/wall.ts';

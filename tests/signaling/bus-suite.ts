@@ -55,7 +55,7 @@ export function contract(open: () => RoomBus): void {
     return ends;
   }
 
-  test('all listeners hear the same in the same order, and the publisher learns how many they are', async () => {
+  test('all listeners receive the same in the same order, and the publisher learns how many they are', async () => {
     const all = await meet(3);
     for (const end of all) await end.listen('room/A');
     for (let i = 0; i < 200; i += 1) {
@@ -87,7 +87,7 @@ export function contract(open: () => RoomBus): void {
       expect(heard).toEqual(['room/A: question', 'room/A: answer']);
   });
 
-  test('a process that does not listen hears nothing', async () => {
+  test('a process that does not listen receives nothing', async () => {
     const [one, two] = (await meet(2)) as [End, End];
     await one.listen('room/A');
     await two.listen('room/A');

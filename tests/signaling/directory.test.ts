@@ -82,7 +82,7 @@ describe('entering', () => {
     expect(outgoing).toEqual([{ to: 1, message: joined([ana]) }]);
   });
 
-  test('a newcomer is told who is there, and they are told who came', () => {
+  test('a newcomer learns who is there, and they learn who came', () => {
     expect(join(open(), 2, ben)).toEqual([
       { to: 2, message: joined([ana, ben]) },
       { to: 1, message: { type: 'arrived', member: ben } },
@@ -134,7 +134,7 @@ describe('coming back', () => {
     expect(roomAt(directory, name)?.present.get(ben.id)?.connection).toBe('3');
   });
 
-  test('the others are told who went; a sleeping member keeps its name', () => {
+  test('the others learn who went; a sleeping member keeps its name', () => {
     const directory = open();
     join(directory, 2, ben);
     expect(act(directory, { type: 'disconnect', connection: 2 }, 0)).toEqual([
@@ -327,7 +327,7 @@ describe('versions', () => {
   ) =>
     act(directory, { type: 'resume', connection, member, version, order: orderOf(code, founder) });
 
-  test('a guest with another version is refused, and nobody else hears of it', () => {
+  test('a guest with another version is refused, and nobody else is notified', () => {
     const directory = open();
     expect(enterWith(directory, 2, ben, '2')).toEqual(refusal(2, 'other-version'));
     expect(join(directory, 3, cy)).toContainEqual({ to: 3, message: joined([ana, cy]) });

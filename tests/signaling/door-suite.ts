@@ -46,14 +46,14 @@ async function repeat(
 
 /** Needs the `afterEach` of the rooms' suite. */
 export function doorSuite(newBus: () => RoomBus): void {
-  describe('orders', () => orders(newBus));
+  describe('policies', () => orders(newBus));
   describe('after a restart', () => restart(newBus));
   describe('codes', () => codes(newBus));
   describe('the door', () => door(newBus));
 }
 
 function orders(newBus: () => RoomBus): void {
-  test('[T2] a guest cannot throw the founder out, with any order that it can sign', async () => {
+  test('[T2] a guest cannot throw the founder out, with any policy that it can sign', async () => {
     const { anasTab, bensTab, two, code } = await meet(newBus);
     const real = orderOf(code, ana);
     const terms = { number: 9, entry: 'locked', removed: [cy] } as const;
@@ -78,7 +78,7 @@ function orders(newBus: () => RoomBus): void {
     expect(await anasTab.next()).toEqual(arrived(cy));
   });
 
-  test('[T2] a removal comes as a signed order, holds everywhere, and can be undone', async () => {
+  test('[T2] a removal comes as a signed policy, holds everywhere, and can be undone', async () => {
     const { anasTab, bensTab, one, two, code } = await meet(newBus);
     const order = orderOf(code, ana, { number: 1, removed: [ben] });
     anasTab.carry(order);
@@ -92,7 +92,7 @@ function orders(newBus: () => RoomBus): void {
     expect(codeIn(await (await connect(one)).resume({ ...before, order }, ben))).toBe(code);
   });
 
-  test('[T1] a withdrawal beats every order of that deputy', async () => {
+  test('[T1] a withdrawal beats every policy of that deputy', async () => {
     const { anasTab, bensTab, one, two, code } = await meet(newBus);
     const bens = { deputies: [ben], by: ben, entry: 'locked' } as const;
     bensTab.carry(orderOf(code, ana, { ...bens, number: 1_000 }));
@@ -109,7 +109,7 @@ function orders(newBus: () => RoomBus): void {
 }
 
 function restart(newBus: () => RoomBus): void {
-  test('[T2] a removed member who is back first is put out before it hears of anybody', async () => {
+  test('[T2] a removed member who is back first is put out before it learns of anybody', async () => {
     const { one, two } = await openPair(newBus);
     const evesTab = await connect(one);
     await evesTab.resume({ ...old, order: orderOf(old.code, ana) }, eve);
@@ -220,7 +220,7 @@ function door(newBus: () => RoomBus): void {
     });
   }
 
-  test('[T7] a guest who waits hears nothing and reaches nobody, until it is approved', async () => {
+  test('[T7] a guest who waits receives nothing and reaches nobody, until it is approved', async () => {
     const { anasTab, bensTab, one, two, code } = await meet(newBus);
     const order = orderOf(code, ana, { entry: 'approval', admitted: [ben] });
     await (await connect(two)).resume({ code, founder, order }, ana);

@@ -77,7 +77,7 @@ export function hallSuite(newBus: () => RoomBus): void {
     expect(anasTab.frames.filter(({ text }) => text === 'vote')).toHaveLength(1);
   });
 
-  test('a restarted server takes a guest back into the hall once a member has brought the order', async () => {
+  test('a restarted server takes a guest back into the hall once a member has brought the policy', async () => {
     const restarted = await open(newBus());
     const room = { code: '234567', founder: ana.member.id };
     const anasTab = await connect(restarted);
@@ -89,7 +89,7 @@ export function hallSuite(newBus: () => RoomBus): void {
   });
 
   const count = size({ quick: 40, full: 600 });
-  test(`${count} guests of one address enter at once, hear a question, and all their votes arrive`, async () => {
+  test(`${count} guests of one address enter at once, receive a question, and all their votes arrive`, async () => {
     const { one, two, anasTab, code } = await lecture();
     const guests = Array.from({ length: count }, (_, i) => identity(`guest ${i}`));
     const tabs = await Promise.all(

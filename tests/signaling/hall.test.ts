@@ -45,7 +45,7 @@ const inShort = (outputs: readonly RoomOutput[]): string[] =>
     return `${to} ${item.message.type === 'error' ? item.message.error : item.message.type}`;
   });
 
-test('the signature of an order covers the hall and the admitted guests', () => {
+test('the signature of a policy covers the hall and the admitted guests', () => {
   const order = orderOf(code, founder, { hall: people(ben), admittedGuests: people(cy) });
   const withoutHall = orderOf(code, founder, { admittedGuests: people(cy) }).door;
   const doors = [
@@ -65,7 +65,7 @@ test('the signature of an order covers the hall and the admitted guests', () => 
 });
 
 describe('who is in the hall', () => {
-  test('the 65th is, and only the facilitator hears of it; at a PeerServer it is refused', () => {
+  test('the 65th is, and only the facilitator is notified; at a PeerServer it is refused', () => {
     const answers = [true, false].map((hasHalls) => {
       const { join, act } = open({ hasHalls });
       const members = crowd(membersPerRoomMax - 1);
@@ -76,7 +76,7 @@ describe('who is in the hall', () => {
     expect(answers).toEqual([['Ana hall', 'Ben inHall'], ['Ben room-full']]);
   });
 
-  test('an order moves people both ways on their connections, and their names stay', () => {
+  test('a policy moves people both ways on their connections, and their names stay', () => {
     const { join, order, room } = open();
     join(ben);
     join(cy);
@@ -155,7 +155,7 @@ describe('a full hall', () => {
     expect(batches).toHaveLength(Math.ceil(hallGuestsMax / newsMax));
   });
 
-  test('[T8] gives a newcomer the place of a socket, and never that of a guest whom a facilitator has heard', () => {
+  test('[T8] gives a newcomer the place of a socket, and never that of a guest whom a facilitator has reported', () => {
     const { act, join, guests } = full();
     const heard = (some: readonly PresentMember[]) =>
       act(ana, { type: 'linked', members: [], guests: packIds(some.map(({ id }) => id)) });
@@ -180,7 +180,7 @@ describe('a full hall', () => {
     expect(room.hall.size).toBe(hallGuestsMax - 1);
   });
 
-  test('can wait for approval together, and one order lets it in', () => {
+  test('can wait for approval together, and one policy lets it in', () => {
     const { order, join, room } = open();
     order({ hall: [], entry: 'approval' });
     const guests = crowd(1_000);

@@ -47,14 +47,14 @@ export interface OrderTerms {
   readonly number?: number;
   readonly edition?: number;
   readonly deputies?: readonly Person[];
-  /** Who signs the order; the founder, if absent. */
+  /** Who signs the policy; the founder, if absent. */
   readonly by?: Identity;
 }
 
 const idsOf = (people: readonly Person[] = []): MemberId[] =>
   people.map(({ member }) => member.id as MemberId);
 
-/** An order for the room that `founder` opened with this code. */
+/** A policy for the room that `founder` opened with this code. */
 export function orderOf(code: string, founder: Identity, terms: OrderTerms = {}): SignedOrder {
   const { entry = 'open', number = 0, edition = 0, by = founder } = terms;
   const founderKey = founder.member.publicKey;

@@ -63,14 +63,14 @@ const patienceMs = 15_000;
 /** A tab keeps only the start of each frame, since some tests flood it. */
 const framePartBytes = 64;
 
-/** One connection. Everything it hears is checked against the schema and kept until asked for. */
+/** One connection. Everything it receives is checked against the schema and queued until asked for. */
 export class Tab {
   readonly #heard: ToTab[] = [];
   #wake: (() => void) | null = null;
   /** The relayed frames that have come. */
   readonly frames: { from: string; text: string }[] = [];
   closeCode: number | null = null;
-  /** What the server said first. */
+  /** The server's first message. */
   welcome: ToTab | null = null;
   /** The TURN servers that it was given, each time. */
   readonly turns: IceServers[] = [];
@@ -172,7 +172,7 @@ export class Tab {
     this.send({ type: 'order', order });
   }
 
-  /** Resolves when the server has read all that this tab sent before. Drops what the tab heard until then. */
+  /** Resolves when the server has read all that this tab sent before. Drops what the tab received until then. */
   async settle(): Promise<void> {
     const about = '0'.repeat(32);
     this.send({ type: 'signal', to: about, data: '' });

@@ -1,4 +1,4 @@
-/** A tab's line to a signaling server over a socket of `ws`, which a test can cut. */
+/** A tab's connection to a signaling server over a socket of `ws`, which a test can cut. */
 import { WebSocket } from 'ws';
 import { overWebSocket, type OpenSignalingLine } from '#runtime/room/entry/signaling-line.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';

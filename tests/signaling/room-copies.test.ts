@@ -65,7 +65,7 @@ function roomAt(process: string, ...acts: Act[]): Room {
   return roomIn(directory, name) as Room;
 }
 
-/** The results of both merges, each with the other's copy. */
+/** The results of both merges, each with the other's snapshot. */
 function layTogether(a: Room, b: Room) {
   const fromA = stateOf(a);
   const fromB = stateOf(b);
@@ -73,7 +73,7 @@ function layTogether(a: Room, b: Room) {
     merge(a, fromB, { from: two, now: 0 }),
     merge(b, fromA, { from: one, now: 0 }),
   ] as const;
-  // Each answers the other's copy with its own.
+  // Each answers the other's snapshot with its own.
   const againA = stateOf(a);
   const againB = stateOf(b);
   merge(a, againB, { from: two, now: 0 });
@@ -85,7 +85,7 @@ const idsIn = (state: ReturnType<typeof stateOf>) =>
   state.present.map(({ member }) => member.id).sort();
 
 describe('two copies that went on separately', () => {
-  test('have the members of both, and tell their own of the others', () => {
+  test('have the members of both, and notify their own of the others', () => {
     const { said, both } = layTogether(
       roomAt(one, ['join', ben]),
       roomAt(two, ['leave', ana], ['join', cy]),
@@ -104,7 +104,7 @@ describe('two copies that went on separately', () => {
     }
   });
 
-  test('[T2] follow the newer order, whichever side has it', () => {
+  test('[T2] follow the newer policy, whichever side has it', () => {
     const { said, both } = layTogether(
       roomAt(one, ['order', 'noBen']),
       roomAt(two, ['join', ben], ['join', cy]),
@@ -114,7 +114,7 @@ describe('two copies that went on separately', () => {
     expect(said[1]).toContainEqual({ to: `${two}.1`, message });
   });
 
-  test('[T2] do not bring back a lock that a newer order has ended', () => {
+  test('[T2] do not bring back a lock that a newer policy has ended', () => {
     const { both } = layTogether(roomAt(one, ['order', 'locked']), roomAt(two, ['order', 'open']));
     for (const state of nonEmpty(both)) expect(state.order).toEqual(orders.open);
   });
@@ -185,7 +185,7 @@ describe('between processes', () => {
     expect(state && roomOf(code, state, 0)).toEqual(room);
   });
 
-  test('a parcel comes out as it went in', () => {
+  test('an envelope comes out as it went in', () => {
     const signal = { type: 'signal', from: ben.id, data: 'offer ü' } as const;
     const parcels: Parcel[] = [
       { ...name, to: ana.id, signal },

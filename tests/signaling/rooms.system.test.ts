@@ -61,7 +61,7 @@ describe.skipIf(noRedis !== '')(`over Redis${noRedis && ` (needs ${noRedis})`}`,
       while (heard.length < count) heard.push(await tab.next());
       return heard;
     };
-    // Ben was removed on the other side, so that side never hears of him.
+    // Ben was removed on the other side, so that side never learns of him.
     for (const tab of [anasTab, cysTab]) expect(await tab.next()).toEqual(arrived(dee));
     expect(await bensTab.next()).toEqual({ ...error('removed'), order });
     expect(await news(deesTab, 3)).toEqual([departed(ben), arrived(ana), arrived(cy)]);

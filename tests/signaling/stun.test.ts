@@ -102,7 +102,7 @@ describe('on UDP', () => {
   });
 });
 
-describe('what tabs are told', () => {
+describe('what tabs get', () => {
   test('our STUN server has the name under which they reached us, but never a loopback name', () => {
     expect(stunAt(3478, '10.1.2.3:3000', '10.1.2.3')).toEqual([{ urls: 'stun:10.1.2.3:3478' }]);
     expect(stunAt(3478, 'demo.example', undefined)).toEqual([{ urls: 'stun:demo.example:3478' }]);

@@ -1,4 +1,4 @@
-/** One process of the bug lab: receives the place of a bug in the list, hunts it, and returns the result. */
+/** One process of the bug lab: receives the index of a bug in the list, searches for it, and returns the result. */
 import { hunt, type Hunt } from '#runtime/simulator/bug-lab.ts';
 import { bugsToPlant, type BugsOptions } from './arguments.ts';
 import { jobConfig } from './jobs.ts';

@@ -11,7 +11,7 @@ export interface Portion {
   readonly seeds: readonly [first: number, last: number];
 }
 
-/** The result of a portion. */
+/** The result of a batch. */
 export interface Share {
   readonly summary: RunSummary;
   /** Processor time since the last result, in seconds. */
@@ -55,7 +55,7 @@ function* portionsOf({ nodes, seeds: [first, last] }: CampaignPlan): Generator<P
 
 export interface Workforce {
   readonly jobs: number;
-  /** A module that answers each portion with its result. */
+  /** A module that answers each batch with its result. */
   readonly worker: URL;
   /** Each process gets it as JSON, and reads it with {@link jobConfig}. */
   readonly config: object;
@@ -65,7 +65,7 @@ export interface Workforce {
 export const jobConfig = <Config>(): Config => JSON.parse(process.argv[2] ?? '') as Config;
 
 /**
- * Distributes `portions` over several processes. Each takes the next one when it is free.
+ * Distributes `batches` over several processes. Each takes the next one when it is free.
  *
  * @throws Error if one of them dies.
  */
@@ -77,7 +77,7 @@ export async function workOver<P extends Serializable, S>(
   await Promise.all(Array.from({ length: jobs }, () => workOff(work, portions, onShare)));
 }
 
-/** Feeds one process until no portions are left. */
+/** Feeds one process until no batches are left. */
 async function workOff<P extends Serializable, S>(
   { worker, config }: Omit<Workforce, 'jobs'>,
   portions: Iterator<P, void>,

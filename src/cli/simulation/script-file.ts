@@ -51,7 +51,7 @@ export async function playScript(
   let events = 0;
   let reached = 0;
   function spend(now: number): void {
-    // After a violation, the script plays once more to tell what happened.
+    // After a violation, the script plays once more to collect its trace.
     reached = Math.max(reached, Math.min(1, now / Math.max(1, script.until)));
     const share = ++events < sampleEvents ? 1 : reached;
     if (isTooLong(processorNow() - begun, share, budgetMs)) throw tooLong;

@@ -23,7 +23,7 @@ test('the main page has the code for rooms and seats, and embed.html has none of
   expect(embedded.filter((path) => forbidden.includes(path))).toEqual([]);
 });
 
-test('the way into the hall has no protocol, no lesson and no code of members', () => {
+test('the code for entering the hall has no protocol, no lesson and no code of members', () => {
   const heavy = [
     'protocols/registry.ts',
     'src/lib/features/workshop/lessons/content/index.ts',

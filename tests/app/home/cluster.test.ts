@@ -6,7 +6,7 @@ import { featured } from '#app/home/featured.ts';
 import { isLeading } from '#ui/cluster/model/seat.ts';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
 
-/** Enough for an election and some writes at the pace of a lecture, in ticks. */
+/** Enough for an election and some writes with the timing profile `lecture`, in ticks. */
 const whileTicks = 40_000;
 
 const wait = (cluster: Cluster) => cluster.advance(cluster.now + whileTicks);
@@ -42,7 +42,7 @@ test('after a crash of the leader the others commit without it, and it catches u
 test('without a majority nothing is committed, and the page says so', async () => {
   const cluster = await Cluster.open();
   toggle(cluster, 1, 2, 3);
-  // Answers that were on their way may still commit an entry.
+  // Answers that were in flight may still commit an entry.
   wait(cluster);
   const before = lastCommitted(cluster);
   wait(cluster);

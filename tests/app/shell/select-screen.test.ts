@@ -1,4 +1,4 @@
-/** Which screen a tab shows. Each row changes a few facts of a guest with a seat, on a phone, in a running room. */
+/** Which screen a tab shows. Each row changes the state of a guest with a seat, on a phone, in a running room. */
 import { describe, expect, test } from 'vitest';
 import type { TabPlace } from '#app/shell/place.ts';
 import {

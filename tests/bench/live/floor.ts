@@ -1,5 +1,5 @@
 /**
- * Measures the bare platform in the same tabs that run the room: data channels, IndexedDB and workers, with the message
+ * The baseline: the bare platform in the same tabs that run the room: data channels, IndexedDB and workers, with the message
  * pattern of one Raft commit, but without a protocol. These functions run inside the pages, so each must be
  * self-contained; they share `window.bare`.
  */

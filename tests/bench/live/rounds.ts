@@ -1,4 +1,4 @@
-/** Shared code of the benchmark's sections. */
+/** Shared code of the benchmarks in real tabs: repeated rounds, and their medians. */
 import type { Tabs } from './tabs.ts';
 
 /** Figures by name. */

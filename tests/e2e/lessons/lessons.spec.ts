@@ -1,6 +1,6 @@
 /**
  * A lesson through the screen: alone by keyboard, and in a room. Only real tabs show a wall beside the phones that it
- * conducts, and the files with what their workers have recorded. The stories in lessons.test.ts have the behaviour.
+ * leads, and the files with what their workers have recorded. The stories in lessons.test.ts have the behaviour.
  */
 import { readFile } from 'node:fs/promises';
 import { pathToFileURL } from 'node:url';

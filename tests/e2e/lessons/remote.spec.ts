@@ -46,7 +46,7 @@ async function jumpTo(remote: Page, title: string): Promise<void> {
   await tap(remote, 'Go there?');
 }
 
-/** The phone conducts for a moment while the wall is there, and for good when that is gone. */
+/** The phone is the presenter for a moment while the wall is there, and for good when that is gone. */
 async function takeOver(remote: Page, wall: Page): Promise<void> {
   await tap(remote, 'Show the room instead');
   await tap(remote, 'Lead instead of Ana');

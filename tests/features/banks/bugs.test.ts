@@ -71,7 +71,7 @@ test.each(planted)('a written schedule finds $name', ({ name, rules, skew = hone
   expect(town.violated()).toContain(id);
 });
 
-/** Where the hunt for a bug begins, if not at seed 1. */
+/** Where the search for a bug begins, if not at seed 1. */
 const firstSeeds: Readonly<Record<string, number>> = {
   'no-commit-wait': 19,
   'audit-does-not-wait': 4,

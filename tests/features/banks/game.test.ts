@@ -69,7 +69,7 @@ test('round 3: timestamps cross without the wait, which takes twice ε', () => {
   expect(play('shortWait', 3_000).result).toMatch(/true order.*took 0\.\d+ s/);
 });
 
-test('both payers of a cast are here, if two people are', () => {
+test('both scripted payers are here, if two people are', () => {
   expect(atScene(firstGame, 4, [false, true, false, true]).cast).toEqual([1, 0, 3, 2]);
   expect(atScene(firstGame, 4, [false, true, true, true, true]).cast).toEqual([1, 2, 3, 4]);
 });

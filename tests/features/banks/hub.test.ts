@@ -72,7 +72,7 @@ test('after a reload, a vote still counts, and the teller is gone', () => {
 });
 
 test.each(['noWait', 'orderVerdict'] as const)(
-  'in %s, only the payers of the cast use the way and report transfers',
+  'in %s, only the scripted payers send commands and report transfers',
   (name) => {
     const { hub, errands, report, ask } = openHub(name);
     for (const from of [0, 4]) {

@@ -63,7 +63,7 @@ test('[SHS4, SH13] if the teller alone decides, both accounts stay blocked', () 
   expect(town.balances).toBe('100* 100* 100 100');
 });
 
-test('[SHS5] after the decision, the next visitor of each account completes the transfer', () => {
+test('[SHS5] after the decision, the next reader of each account completes the transfer', () => {
   const town = new Town();
   town.payUntil(ana, ben, 'settle');
   town.phone(ana).walkAway();
@@ -95,7 +95,7 @@ test.each([
   expect(town.violated().includes('SHI5')).toBe(row.isCrossed);
 });
 
-test('[SH3, SH4] if every message of the way comes three times, a transfer still pays once', () => {
+test('[SH3, SH4] if every routed message comes three times, a transfer still pays once', () => {
   const town = new Town({ delaysOf: () => [5, 6, 3_000] });
   expect([town.pay(ana, ben).outcome, town.pay(ben, ana).outcome]).toEqual(['paid', 'paid']);
   expect(town.violated()).toEqual([]);

@@ -54,7 +54,7 @@ export class Town extends CheckedBanks {
     this.until(() => runner.isStopped);
   }
 
-  /** Lets the teller of `from` run to its end, and returns its last word. */
+  /** Lets the teller of `from` run to its end, and returns its last progress. */
   finish(from: number) {
     const transfer = present(this.phone(from).transfer);
     transfer.runner.goOn();

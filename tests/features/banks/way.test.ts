@@ -1,4 +1,4 @@
-/** The way between the banks, against members who lie or flood, and the room's time. */
+/** The shard router, against members who lie or flood, and the room's time. */
 import { expect, test } from 'vitest';
 import {
   abortText,
@@ -63,7 +63,7 @@ function openWay(carriers: readonly number[] = [1, 3], disk = { kept: [] as Know
   return { way, errands, answers, time, ask, answer };
 }
 
-test('[SH2] the way carries what tellers, helpers and auditors need', () => {
+test('[SH2] the router forwards what tellers, helpers and auditors need', () => {
   const commands = [
     get(account),
     get(record),
@@ -93,7 +93,7 @@ test.each([
   ['a new record', cas(record, null, abortText)],
   ['a commit', cas(record, openText, commit)],
   ['a second decision', cas(record, commit, abortText)],
-])('[SH2] the way does not carry %s', (_, command) => {
+])('[SH2] the router does not forward %s', (_, command) => {
   expect(destinationOf(command, ledger, 0)).toBeNull();
 });
 
@@ -104,7 +104,7 @@ test('[SH2] a sender who floods gets its share, and the next sender is served', 
   expect(errands).toHaveLength(wayLimits.commandsPerSender + 1);
 });
 
-test('[SH2] many senders together cannot flood one carrier', () => {
+test('[SH2] many senders together cannot flood one proxy', () => {
   const { errands, ask, time } = openWay([1]);
   const flood = (): number => {
     for (let i = 0; i < 1_000; i++) ask((2 * i) % 64);
@@ -117,7 +117,7 @@ test('[SH2] many senders together cannot flood one carrier', () => {
   expect(flood()).toBeGreaterThan(wayLimits.openPerCarrier);
 });
 
-test('[SH2] a silent carrier is passed over, and only the carrier who was asked can answer, once', () => {
+test('[SH2] a silent proxy is avoided, and only the proxy that was asked can answer, once', () => {
   const { errands, answers, ask, answer } = openWay();
   ask(0);
   ask(0);
@@ -127,7 +127,7 @@ test('[SH2] a silent carrier is passed over, and only the carrier who was asked 
   expect(answers).toEqual(['from 3']);
 });
 
-test('[SH2] a repeated command avoids the silent carrier, even if the other one is busier', () => {
+test('[SH2] a repeated command avoids the silent proxy, even if the other one is busier', () => {
   const { errands, ask, answer, time } = openWay();
   ask(0);
   time.now = 4_000;
@@ -159,7 +159,7 @@ test.each([
   expect(answers).toHaveLength(condition === 'sound' ? 2 : 1);
 });
 
-test('[SH5] one of two carriers cannot end the step, and carries nothing after it has tried', () => {
+test('[SH5] one of two proxies cannot end the step, and forwards nothing after it has tried', () => {
   const { way, errands, answers, ask, answer } = openWay();
   const empty = { number: 2, isCarried: false };
   way.onEpoch(1, { number: 0, isCarried: false });
@@ -187,7 +187,7 @@ test('[SH5] after a reload of the hub, an empty bank is still empty, and one lia
   expect(way.conditionOf(1)).toBe('emptied');
 });
 
-test('[SH6] the largest account is as long as the smallest, and fits the way', () => {
+test('[SH6] the largest account is as long as the smallest, and can be forwarded', () => {
   const hold = { transfer: `63-${'z'.repeat(18)}`, amount: -999_999 };
   const versions = Array.from({ length: versionsKept }, () => [9_999_999_999, -999_999] as const);
   const largest = { revision: 999_999_999, hold, versions };

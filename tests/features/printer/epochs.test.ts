@@ -27,7 +27,7 @@ function printingDevice(world: World, device: Device, person: number): PrintingD
   };
 }
 
-/** A printer that is made anew in an empty epoch, as in a room. It notes each line that breaks LKI3 or LK11. */
+/** A printer that is made anew in an empty epoch, as in a room. It records each line that breaks LKI3 or LK11. */
 function printerIn(store: WorstStore, faults: string[]) {
   const device = new Device(store);
   let kept: OfficeMemory | null = null;
@@ -83,12 +83,12 @@ test.each(seeds)('[LKI2, LKI3, LK7, LK11] hold across epochs with and without da
   world.repeat(tickMs, () => people.forEach(({ desk }) => desk.tick()));
   world.repeat(500, () => random.pick(people).desk.perform({ type: 'print' }));
   world.repeat(5_000, () => random.pick(people).device.pause(random.exponential(4_000)));
-  // An empty epoch gives everybody a new desk, so there is none towards the end.
+  // An empty epoch gives everybody a new print client, so there is none towards the end.
   const mayBeEmpty = (): boolean => world.queue.now < runTicks / 2;
   world.repeat(10_000, () => store.beginEpoch({ isEmpty: mayBeEmpty() && random.chance(300) }));
   world.repeat(30_000, printer.reload);
   world.pass(runTicks);
-  // No desk waits for an answer that an epoch has swallowed.
+  // No client waits for an answer that an epoch has swallowed.
   const stuck = new Set(people);
   world.repeat(500, () => people.forEach((one) => one.desk.token === null || stuck.delete(one)));
   world.pass(runTicks);

@@ -47,7 +47,7 @@ test('[LK7] a mismatch on a renewal ends the lease at once', () => {
   expect(lock.leaseAt(2_600)).toBeNull();
 });
 
-test('a refused command is followed by a read after a pause, not by a storm of commands', () => {
+test('a refused command is followed by a read after a pause, not by a flood of commands', () => {
   const { sent } = taking();
   const result = { ok: false, error: 'state-full', value: null } as const;
   expect(sent(100, { type: 'answer', id: 1, result })).toEqual([]);

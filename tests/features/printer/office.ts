@@ -1,4 +1,4 @@
-/** A quiet simulated cluster with desks and a printer, under their checker. */
+/** A quiet simulated cluster with print clients and a print server, under their checker. */
 import {
   quietWorld,
   type ScriptAction,
@@ -21,7 +21,7 @@ export interface OfficeOptions extends Partial<PrinterSwitches> {
   /** By default, one for each replica. */
   readonly people?: number;
   readonly bug?: PrintingBug;
-  /** By default, T of the pace. */
+  /** By default, T of the timing profile. */
   readonly ttl?: number;
 }
 

@@ -56,7 +56,7 @@ describe.each(size({ quick: ['raft'] as const, full: withLog }))('under %s', (pr
   });
 });
 
-test('[LK12] a pause at any moment of a line does the same as the lever', () => {
+test('[LK12] a pause at any moment of a line does the same as falling asleep', () => {
   const office = new TestOffice();
   office.print(0);
   office.until(() => office.paper === '0:1');

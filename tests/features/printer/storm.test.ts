@@ -18,7 +18,7 @@ test.each(size({ quick: ['raft'] as const, full: withLog }))(
   },
 );
 
-/** Where the hunt for a bug begins, if not at seed 1. */
+/** Where the search for a bug begins, if not at seed 1. */
 const firstSeeds: Readonly<Record<string, number>> = {
   'lease-from-answer': 9,
   'lease-without-margin': 30,

@@ -1,5 +1,5 @@
 /**
- * Draws values that a valibot schema accepts. It prefers the extremes of every bound, and parts of real messages, so
+ * Generates values that a valibot schema accepts. It prefers the extremes of every bound, and parts of real messages, so
  * that a value gets past the first checks of its receiver. It knows no message: a new row of the table needs no change
  * here.
  */

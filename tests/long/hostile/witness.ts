@@ -1,4 +1,4 @@
-/** What an honest tab takes from the attackers, and what its screen shows. Runs in the page. */
+/** What an honest tab accepts from the attackers, and what its screen shows. Runs in the page. */
 import { ownerOf, type MemberId } from '#protocols/shared/contract/ids.ts';
 import { decodeReplies } from '#runtime/host/wire.ts';
 import { batchText } from '#ui/cluster/model/batch-text.ts';
@@ -33,7 +33,7 @@ export function fingerprintOf({ type, body }: Pick<Typed, 'type' | 'body'>): str
   return `${type} ${hash}`;
 }
 
-/** One look at an honest tab. */
+/** The state of an honest tab at one moment. */
 export interface Sight {
   readonly facilitators: readonly MemberId[];
   /** Everything that only a facilitator may change. */
@@ -78,7 +78,7 @@ export class Witness {
     }
   }
 
-  /** Returns what was taken from `attacker` since the last call. */
+  /** Returns what was accepted from `attacker` since the last call. */
   takenFrom(attacker: MemberId): [fingerprint: string, count: number][] {
     const counts = [...(this.#taken.get(attacker) ?? [])];
     this.#taken.set(attacker, new Map());

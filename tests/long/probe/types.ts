@@ -1,6 +1,6 @@
 /**
- * The data that the probe in a page collects, and its interface for checks. The probe only observes the session's news,
- * the disk, and the messages that the replica's worker gives to the page. It never changes or delays them.
+ * The data that the probe in a page collects, and its interface for checks. The probe only observes the session's
+ * events, the disk, and the messages that the replica's worker gives to the page. It never changes or delays them.
  */
 import type { App } from '#app/shell/app.svelte.ts';
 import type { MachineState } from '#runtime/tab/replica/replica-machine.ts';

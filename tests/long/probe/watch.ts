@@ -1,4 +1,4 @@
-/** Collects from the session's news what this tab's replica did, and which leaders the others' traces show. */
+/** Collects from the session's events what this tab's replica did, and which leaders the others' traces show. */
 import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 import type { RaftNote } from '#protocols/raft/events.ts';
 import type { TraceBatch } from '#runtime/host/trace-wire.ts';

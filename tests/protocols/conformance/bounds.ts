@@ -26,7 +26,7 @@ const numbersMax = 4;
 const widthMax = 4_096;
 
 /**
- * One member sends each kind of message that it sent in the usual run again and again. Each time, one of its numbers is
+ * One member sends each kind of message that it sent in the standard run again and again. Each time, one of its numbers is
  * higher. The flood doubles until the replica's memory and disk stop growing with it.
  */
 export const floodsFillNothing: Check = (subject) => {
@@ -86,7 +86,7 @@ function* beyondLimits(value: unknown, path: string): Generator<[string, unknown
   }
 }
 
-/** K7: the schema refuses the longest message of each kind in the usual run, if any part of it is out of bounds. */
+/** K7: the schema refuses the longest message of each kind in the standard run, if any part of it is out of bounds. */
 export const everyPartIsLimited: Check = (subject) => {
   const messages = usualLives(subject)
     .flatMap(inputsOf)

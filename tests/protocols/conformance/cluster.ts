@@ -51,7 +51,7 @@ export function wrapped({ harness, switches }: Subject, wrapper: Wrapper): Subje
   return { harness: { ...harness, create }, switches };
 }
 
-/** `subject`, with each life of its replicas added to `lives`. */
+/** `subject`, with each incarnation of its replicas added to `lives`. */
 export const recorded = (subject: Subject, lives: Life[]): Subject =>
   wrapped(subject, (replica, ...born) => {
     const life: Life = { self: born[0].self, born, steps: [] };
@@ -171,7 +171,7 @@ export function sizeOf({ harness, switches }: Subject): number {
 
 const usual = new WeakMap<Subject, readonly Life[]>();
 
-/** The lives of a usual run: decisions, a crash of the leader, more decisions, and its return. Snapshots are frequent. */
+/** The standard run: decisions, a crash of the leader, more decisions, and its return. Snapshots are frequent. */
 export function usualLives(subject: Subject): readonly Life[] {
   const known = usual.get(subject);
   if (known) return known;

@@ -1,5 +1,5 @@
 /**
- * K3, K8, K9, K10: which votes count. The checks replay the usual run. They replace the votes of one kind by votes that
+ * K3, K8, K9, K10: which votes count. The checks replay the standard run. They replace the votes of one kind by votes that
  * must not count. The replica must then do nothing that it would not also do without them.
  */
 import * as v from 'valibot';
@@ -38,7 +38,7 @@ interface Trial {
   readonly replace: (vote: Received, member: ReplicaId) => readonly Received[];
   /** How much the replaced votes may count: as none, or as those of any one replica. */
   readonly worth: 'none' | 'one';
-  /** The deeds to look at; all by default. */
+  /** The actions to look at; all by default. */
   readonly isForbidden?: (deed: string) => boolean;
 }
 
@@ -111,7 +111,7 @@ export const votesNameTheirDigest: Check = (subject) =>
     },
   });
 
-/** K8: no signature of the usual run is valid in another domain. */
+/** K8: no signature of the standard run is valid in another domain. */
 export const statementsStayInTheirDomain: Check = (subject) => {
   const lives = usualLives(subject);
   const { voters, domain } = new Cluster(subject).simulation.verification ?? {};

@@ -170,7 +170,7 @@ export const noCommitInOneStep: Check = (subject) => {
 
 const textOf = (disk: ReadonlyMap<string, Json>): string => canonical(Object.fromEntries(disk));
 
-/** The disks that a replica may find after this life: those after a whole number of steps. */
+/** The disks that a replica may find after this incarnation: those after a whole number of steps. */
 function disksAfter({ steps }: Life): Set<string> {
   const start = steps[0]?.event;
   const disk = new Map(start?.type === 'start' ? start.durable : []);

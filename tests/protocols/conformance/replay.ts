@@ -1,4 +1,4 @@
-/** Plays a recorded life again on a new core, with changed events. */
+/** Plays a recorded incarnation again on a new core, with changed events. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { Service } from '#protocols/shared/contract/service.ts';
 import { isSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';

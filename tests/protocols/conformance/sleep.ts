@@ -36,7 +36,7 @@ const timersSetIn = (effects: readonly AnyEffect[]): Set<string> =>
   new Set(effects.flatMap((effect) => (effect.type === 'setTimer' ? effect.timer : [])));
 
 /**
- * A replica that still counts on a timer from before its sleep never sets that timer again. So the usual run is replayed
+ * A replica that still counts on a timer from before its sleep never sets that timer again. So the standard run is replayed
  * with a short sleep while each timer runs. The replica must act on waking. And if it sets the timer again later
  * without the sleep, it must also do so with it.
  */

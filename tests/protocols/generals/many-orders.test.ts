@@ -148,7 +148,7 @@ test.each([
   { n: 5, switches: ['signed', 'two-liars'], liars: [ana, ben], bursts: 60, least: 100 },
   { n: 7, switches: ['two-liars'], liars: [ana, ben], bursts: 20, least: 15 },
 ])(
-  '[BG9] [BG10] $n generals with $switches decide the same orders of a storm',
+  '[BG9] [BG10] $n generals with $switches decide the same orders of a random liar',
   ({ n, switches, liars, bursts, least }) => {
     const random = new Random(n, 'links');
     const all = Array.from({ length: n }, (_, i) => i);

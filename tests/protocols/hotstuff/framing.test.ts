@@ -36,7 +36,7 @@ const clusters = (['hotstuff', 'jolteon'] as const).flatMap((name) =>
 );
 
 test.each(clusters)(
-  '[V1] %s, %i honest replicas, in storms: nothing convicts anyone',
+  '[V1] %s, %i honest replicas, under random faults: nothing convicts anyone',
   (name, nodes) => {
     let crashes = 0;
     for (let seed = 1; seed <= storms; seed++) {

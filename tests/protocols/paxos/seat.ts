@@ -25,7 +25,7 @@ export const valueOf = (contact: number, seq: number, text = `v${seq}`): Value =
   taker: contact,
   requests: [request(seq, put('k', text), c(contact))],
 });
-/** Of replica 0, of the seat itself, and of replica 2. */
+/** Of replica 0, of the tested replica, and of replica 2. */
 export const X = valueOf(0, 1, 'x');
 export const OWN = valueOf(1, 1, 'own');
 export const Y = valueOf(2, 1, 'y');

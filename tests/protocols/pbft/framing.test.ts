@@ -1,5 +1,5 @@
 /**
- * No framing: the statements of an honest replica are never evidence against it, in any order. Its long life includes
+ * No framing: the statements of an honest replica are never evidence against it, in any order. Its long run includes
  * view changes, crashes, retransmissions and liars.
  */
 import fc from 'fast-check';

@@ -1,4 +1,4 @@
-/** Storms with invariants, membership changes and all read modes; then liveness once the faults are healed. */
+/** Fuzz runs with invariants, membership changes and all read modes; then liveness once the faults are healed. */
 import { describe, expect, test } from 'vitest';
 import { lastIndexOf, lastPositionOf } from '#protocols/shared/log/log.ts';
 import { storm } from '../fixtures/storm.ts';
@@ -13,7 +13,7 @@ const [first = 0, last = size({ quick: 7, full: 71 })] = (process.env['SEEDS'] ?
   });
 const parts = 8;
 
-describe(`storms of seeds ${first} to ${last}`, () => {
+describe(`fuzz runs of seeds ${first} to ${last}`, () => {
   const all = Array.from({ length: parts }, (_, part) => part);
   test.each(all)('[I1–I17] part %i', { timeout: 600_000 }, (part) => {
     for (let seed = first + part; seed <= last; seed += parts) {

@@ -33,7 +33,7 @@ export function primary(terms: number[] = []): Desk {
   return desk;
 }
 
-/** A replica without a disk in its second life. */
+/** A replica without a disk in its second incarnation. */
 export function recovering(self: number, n = 3): Desk {
   return started({ self, n, disk: { view: [0, 0] }, switches: ['memory-only'], incarnation: 2 });
 }

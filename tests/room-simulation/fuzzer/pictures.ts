@@ -1,4 +1,4 @@
-/** What all screens of a room must agree on, as texts. */
+/** Snapshots of screens: what all screens of a room must agree on, as texts. */
 import { hiddenText } from '#ui/cluster/model/foreign/filter.ts';
 import type { RoomView } from '#ui/screens/room/view.ts';
 

@@ -83,7 +83,7 @@ test('[T6] a console learns no secret role, and its forged orders and votes coun
     { people: people(4) },
   ));
 
-/** The tab stops conducting, and sends a false summary with the highest version. */
+/** The tab stops presenting, and sends a false summary with the highest version. */
 function sendFalseSummary(person: Person): void {
   const channel = lessonChannelOf(sessionOf(person));
   const lessons = lessonsOf(person);

@@ -241,7 +241,7 @@ describe('a partition', () => {
     }, onePhone));
 
   if (isFullSize)
-    test('the reports of the smaller side reach the conductor, up to the verdict', () =>
+    test('the reports of the smaller side reach the presenter, up to the verdict', () =>
       inLobby(async (room, [wall, ben]) => {
         await split(room);
         await goOn(room, wall, 'Next step');
@@ -299,7 +299,7 @@ describe('incidents', () => {
 // These lessons wait for leases to end.
 if (isFullSize)
   describe('the printer', () => {
-    test('a wall conducts “Who has the printer?” to its verdict', () =>
+    test('a wall leads “Who has the printer?” to its verdict', () =>
       inLobby(async (room, [wall, ben]) => {
         const results: string[] = [];
         await play(room, whoHasThePrinter);
@@ -323,7 +323,7 @@ if (isFullSize)
         await expectVerdict(room, whoHasThePrinter);
       }, onePhone));
 
-    test('a wall conducts “Who is here?”, and then has a printer that works', () =>
+    test('a wall leads “Who is here?”, and then has a printer that works', () =>
       inLobby(async (room, [wall, ben]) => {
         await play(room, whoIsHere);
         await act(room, ben);

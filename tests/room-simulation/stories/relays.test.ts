@@ -31,7 +31,7 @@ function expectTree(room: Classroom, voters: readonly Person[], watchers: readon
   });
 }
 
-test('watchers get all news along a tree, which repairs itself when one leaves, and their commands are answered', () =>
+test('watchers get all broadcasts along a tree, which repairs itself when one leaves, and their commands are answered', () =>
   inRoom(
     async (room, [ana, ben]) => {
       const voters = [...room.people];

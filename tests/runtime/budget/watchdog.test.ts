@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { Watchdog } from '#runtime/budget/watchdog.ts';
 
-test('a worker that reports or rests is left alone, and a silent one is reported once', ({
+test('a worker that reports or is not watched is left alone, and a silent one is reported once', ({
   onTestFinished,
 }) => {
   vi.useFakeTimers();

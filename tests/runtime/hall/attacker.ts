@@ -1,4 +1,4 @@
-/** A hostile guest of a hall. It shakes hands like any guest, and then sends well-formed messages of every row. */
+/** A hostile guest of a hall. It shakes hands like any guest, and then sends well-formed messages of every type. */
 import type * as v from 'valibot';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { HallIdentity, HallLine } from '#runtime/hall/line.ts';
@@ -65,7 +65,7 @@ export class HallAttacker {
     line.onHallFrame((_from, frame) => this.#hear(frame));
   }
 
-  /** Sends one message of this row, to the host unless `to` names another receiver. */
+  /** Sends one message of this type, to the host unless `to` names another receiver. */
   async send(row: HallRow, to = this.#room.host): Promise<void> {
     this.#line.relay(to, await this.frameOf(row));
   }
@@ -80,7 +80,7 @@ export class HallAttacker {
     this.say({ type: 'status', state: 0, vote: null, hand: null, isWatching: false });
   }
 
-  /** Throws for a row that it cannot draw. */
+  /** Throws for a type that it cannot draw. */
   async frameOf(row: HallRow): Promise<Frame> {
     const { publicKey, secretKey } = this.#identity;
     const ticket = this.ticket ?? { key: publicKey, since: 0 };

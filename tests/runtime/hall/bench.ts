@@ -1,4 +1,4 @@
-/** A hall in one process, with a manual clock. Its server obeys no door, and can drop, repeat and forge frames. */
+/** A hall in one process, with a manual clock. Its server enforces no door, and can drop, repeat and forge frames. */
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { openDoor, signDelegation, signOrder } from '#signaling/rules/authority.ts';
@@ -48,7 +48,7 @@ export class HallBench {
   readonly #guests = new Map<MemberId, Identity>();
   readonly #records = new Map<string, unknown>();
 
-  /** The founder signs the next order. The server hears nothing of it. */
+  /** The founder signs the next policy. The server learns nothing of it. */
   async give(deputies: readonly MemberId[] = [], door: Partial<Door> = {}): Promise<SignedOrder> {
     const signer = textSignerOf(await createSigner(browserThread, this.founder));
     const edition = (this.order?.delegation.edition ?? -1) + 1;
@@ -113,7 +113,7 @@ export class HallBench {
     return Object.assign(guest, { identity });
   }
 
-  /** A guest's key and line, without any protocol. */
+  /** A guest's key and connection, without any protocol. */
   socket(name: string): { readonly identity: Identity; readonly line: HallLine } {
     const identity = createIdentity(browserThread);
     const line = this.#line(identity.id);
@@ -165,7 +165,7 @@ export class HallBench {
     return { id, publicKey: bytesToHex(publicKey), name: this.names.get(id) ?? '' };
   }
 
-  /** It replaces an earlier line of the same key. */
+  /** It replaces an earlier connection of the same key. */
   #line(from: MemberId): HallLine {
     const socket: Socket = { events: new Set(), frames: new Set() };
     this.#sockets.set(from, socket);

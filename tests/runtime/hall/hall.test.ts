@@ -209,7 +209,7 @@ describe('a hostile server', () => {
     deputy.rank = 0;
     deputy.hall.show(asking(5));
     await bench.until(() => turnOf(ana) === 5);
-    // The founder is heard only while the deputy is silent.
+    // The founder is followed only while the deputy is silent.
     await bench.give([]);
     bench.drops = ({ from }) => from === identity.id;
     host.hall.show(asking(2));
@@ -228,7 +228,7 @@ describe('a hostile server', () => {
 });
 
 describe('a hostile guest', () => {
-  test('[T3] sends every row: only those of a guest are answered, and none passes as the host’s', async () => {
+  test('[T3] sends every type of message: only those of a guest are answered, and none passes as the host’s', async () => {
     const { bench, host, ana } = await hallWithAna();
     const { eve } = await attackerIn(bench);
     const answered: string[] = [];

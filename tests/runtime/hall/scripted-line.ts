@@ -1,4 +1,4 @@
-/** A script's key and its line to a real server, from which a `HallGuest` can be made. */
+/** A script's key and its connection to a real server, from which a `HallGuest` can be made. */
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { signalPath } from '#signaling/rules/messages.ts';

@@ -99,7 +99,7 @@ describe.each([
           const decoded = envelopes.decode(damaged);
           seen[decoded.ok ? 'ok' : 'refused']++;
           if (!decoded.ok) return;
-          // What passed the schema passes it again: nothing that a replica hears is outside its bounds.
+          // What passed the schema passes it again: nothing that a replica receives is outside its bounds.
           expect(json.decode(wholeOf(json, decoded.value))).toEqual(decoded);
         },
       ),

@@ -68,7 +68,7 @@ export function faultyStorageContract(name: string, newDisk: () => Promise<Disk>
       await fc.assert(holds, { numRuns: runs });
     });
 
-    test('[DK2] a repair stores the kept writes, although no other write follows', async () => {
+    test('[DK2] a repair stores the cached writes, although no other write follows', async () => {
       const { storage, persist, crash } = await started(await newDisk(), lyingDisk);
       await persist(put('term', 1));
       storage.setFault(null);

@@ -1,4 +1,4 @@
-/** An intake verifies messages before the host gets them, and no sender waits for another's signatures. */
+/** An `InboundVerifier` checks messages before the host gets them, and no sender waits for another's signatures. */
 import { describe, expect, test } from 'vitest';
 import type { SignedRequest } from '#protocols/shared/contract/client.ts';
 import { clientId, type MemberId } from '#protocols/shared/contract/ids.ts';
@@ -34,7 +34,7 @@ const envelope = (from: MemberId, ...messages: unknown[]): Arrival<unknown> => (
 });
 const nameOf = (statement: Signed): string => (statement as Signed<Vote>).body.of;
 
-/** An intake whose verifier answers on command, or at once. */
+/** An `InboundVerifier` whose verifier answers on command, or at once. */
 class IntakeFixture {
   readonly asked: string[] = [];
   readonly heard: string[] = [];

@@ -178,7 +178,7 @@ describe('a replica’s message to itself', () => {
   });
 });
 
-test('[V1] the watch gets only statements that really left', async () => {
+test('[V1] the listener gets only statements that really left', async () => {
   const mine = message('mine', toBeSigned(self, vote('mine')));
   const it = new SigningWorld([persist, send(mine, peer)], 'at once');
   expect(it.heard).toEqual([]);

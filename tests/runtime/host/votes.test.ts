@@ -1,4 +1,7 @@
-/** Votes in the intake: only as many are verified as the replica needs, and a false vote never blocks a true one. */
+/**
+ * Votes in the `InboundVerifier`: only as many are verified as the replica needs, and a false vote never blocks a true
+ * one.
+ */
 import { describe, expect, test } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';

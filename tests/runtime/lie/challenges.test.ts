@@ -75,7 +75,7 @@ if (isFullSize) {
     expect(await judged(id, source)).toMatchObject({ solved: false });
   });
 
-  test('a lie with chance gives the same film twice, and the film is plain data', async () => {
+  test('a lie with chance gives the same trace twice, and the trace is plain data', async () => {
     const source = lieOf('return Math.random() < 0.3 ? [] : [message];');
     const { film } = await judged('fork-pbft', source);
     expect(film.outcome.withheld).toBeGreaterThan(0);

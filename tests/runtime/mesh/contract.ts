@@ -172,7 +172,7 @@ export function meshContract(name: string, newWorld: () => World | Promise<World
       expect(a.mesh.idle(stranger.id)).toBe(false);
     });
 
-    test('when a member leaves, the others hear it from the member, with its reason', async () => {
+    test('when a member leaves, the others learn it from the member, with its reason', async () => {
       const [a, b] = await pair();
       b.mesh.leave('its tab was closed or reloaded');
       await until('the other knows', () => a.link(b)?.state === 'down');

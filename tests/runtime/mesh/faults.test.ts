@@ -89,7 +89,7 @@ describe('without faults', () => {
     expect(numbers()).toEqual([1, 2, 3]);
   });
 
-  test('a shorter delay also holds for sections in flight, and the delay of the pace stays', () => {
+  test('a shorter delay also holds for sections in flight, and the base delay stays', () => {
     mesh.setFlight(600);
     changeFault({ delayMs: 10_000 });
     mesh.send(ana, [one(1)]);

@@ -165,7 +165,7 @@ describe('the reason of a goodbye', () => {
   });
 });
 
-test('only steps of an introduction are accepted from the signaling server', () => {
+test('only steps of a negotiation are accepted from the signaling server', () => {
   const attempt = '0123456789abcdef';
   const take = (signal: unknown): unknown => parseIntroduction(JSON.stringify({ attempt, signal }));
   expect(take({ type: 'offer', sdp: 'v=0' })).not.toBe(null);

@@ -20,7 +20,7 @@ class Way implements ChannelSource {
   readonly kind = 'loopback';
   leads: 'there' | 'nowhere' | 'silent' = 'there';
   dials = 0;
-  /** When the introduction last made progress. */
+  /** When the negotiation last made progress. */
   step = 0;
   #failed: (peer: Peer, why: string) => void = () => undefined;
 
@@ -138,7 +138,7 @@ describe('of two paths', () => {
     expect(dialler().relayed.dials).toBe(0);
   });
 
-  test('while the introduction makes progress, however slowly, the server is not asked', () => {
+  test('while the negotiation makes progress, however slowly, the server is not asked', () => {
     dialler().direct.leads = 'silent';
     meet();
     for (let steps = 0; steps < 3; steps++) {
@@ -201,7 +201,7 @@ describe('of two paths', () => {
       const tried: number[] = [];
       for (const pause of meshLimits.upgradePausesMs) {
         const before = dialler().direct.dials;
-        // Links that hear nothing for long are given up, and here nobody answers while the clock stands still.
+        // Links that receive nothing for long are given up, and here nobody answers while the clock stands still.
         for (let ms = 0; ms < pause; ms += 500) {
           clock.advance(500);
           await new Promise((resolve) => setTimeout(resolve, 0));

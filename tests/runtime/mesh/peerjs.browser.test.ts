@@ -98,7 +98,7 @@ describe('an id at a PeerServer', () => {
     return [await claim(peerIdOf(code, 1), 'one'), await claim(peerIdOf(code, 2), 'other')];
   }
 
-  /** One call from the first line to the second, open at both ends. */
+  /** One call from the first connection to the second, open at both ends. */
   async function callBetween(one: PeerLine, other: PeerLine): Promise<PeerCall[]> {
     const open: PeerCall[] = [];
     const note = (call: PeerCall): void =>
@@ -125,7 +125,7 @@ describe('an id at a PeerServer', () => {
     expect(after.held).toBe(true);
   });
 
-  test('a line whose own messages do not come back counts as dead', async () => {
+  test('a connection whose own messages do not come back counts as dead', async () => {
     const byHand = new ManualClock();
     const line = await claim(peerIdOf(newCode(), 1), 'mine', byHand);
     expect(await line.answers()).toBe(true);

@@ -69,7 +69,7 @@ function meet(...members: readonly TestMember[]): void {
   for (const one of members) for (const other of members) one.mesh.announce(other.id);
 }
 
-describe('two tabs, one of them with two lodgers', () => {
+describe('two tabs, one of them with two bots', () => {
   async function gather(): Promise<TestMember[]> {
     const network = new Network();
     const leo = network.open();
@@ -96,11 +96,11 @@ describe('two tabs, one of them with two lodgers', () => {
     zoe.mesh.send(other.id, [section('consensus', pattern(40_000, 1))]);
     await until('it has arrived', () => other.received.length === 1);
     expect(other.received[0]?.from).toBe(zoe.id);
-    // Neither the tab's person nor the other lodger gets it.
+    // Neither the tab's person nor the other bot gets it.
     expect([...leo.received, ...one.received]).toEqual([]);
   });
 
-  test('when the tab leaves, its lodgers are gone with it', async () => {
+  test('when the tab leaves, its bots are gone with it', async () => {
     const [leo, zoe, one] = (await gather()) as [TestMember, TestMember, TestMember];
     leo.mesh.leave('its tab was closed or reloaded');
     await until('all are gone', () => zoe.link(one)?.state === 'down');
@@ -108,7 +108,7 @@ describe('two tabs, one of them with two lodgers', () => {
   });
 });
 
-test('a message to a lodger that has just lost its tab ends the link, and is not carried by that link itself', async () => {
+test('a message to a bot that has just lost its tab ends the link, and is not carried by that link itself', async () => {
   const network = new Network();
   const leo = network.open();
   const { person: zoe } = network.open();

@@ -10,7 +10,7 @@ export class WatchedSource implements ChannelSource {
   reach: 'everybody' | 'nobody' | 'late' = 'everybody';
   /** Delay before an open channel is reported. Early messages of the other end wait in it. */
   openMs = 0;
-  /** Of introductions. */
+  /** Of negotiations. */
   steps = 0;
 
   constructor(

@@ -5,7 +5,10 @@ import { replicaNumbered } from '#runtime/simulator/machine.ts';
 
 const hour = 3_600_000;
 
-/** It starts at `at`, and 10 ms later hears of the other's first step. The clock of replica 1 is an hour ahead. */
+/**
+ * It starts at `at`, and 10 ms later receives a message of the other's first step. The clock of replica 1 is an hour
+ * ahead.
+ */
 function life(self: 0 | 1, epoch: number, at: number, isLater = false): MarkedLife {
   const heard = { from: replicaNumbered(1 - self), steps: 1 };
   const marks = [
@@ -22,7 +25,7 @@ test('the clock of somebody who joined in a later epoch is estimated from that e
   expect(startOf([life(0, 1, 0), life(0, 2, 60_000), life(1, 2, 60_000)])).toBe(60_000);
 });
 
-test('messages of a life that a reload has lost are not taken for those of the next life', () => {
+test('messages of an incarnation that a reload has lost are not taken for those of the next incarnation', () => {
   const ana = life(0, 1, 0);
   const ben = life(1, 1, 60_000, true);
   const later = { at: 60_010 + hour, heard: { from: ana.member, steps: 3 } };

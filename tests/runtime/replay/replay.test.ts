@@ -52,7 +52,7 @@ describe.each(size<readonly ProtocolName[]>({ quick: ['pbft'], full: protocolNam
     });
 
     test('a single step is found, with the state before and after it', async () => {
-      // The longest one, because a crash may end a life right after that step.
+      // The longest one, because a crash may end an incarnation right after that step.
       const longest = lives.toSorted((a, b) => b.text.length - a.text.length);
       const life = longest.find(({ text }) => changedRequest(text) !== null) as Life;
       const file = await fileOf(name, [life]);
@@ -97,7 +97,7 @@ describe.each(size<readonly ProtocolName[]>({ quick: ['pbft'], full: protocolNam
       expect(difference?.now).toContain(mark);
     });
 
-    /** For each life, the first step that `bug` changes, from 1; 0 if it changes none. */
+    /** For each incarnation, the first step that `bug` changes, from 1; 0 if it changes none. */
     function firstStepsChangedBy(
       bug: AnyHarness['bugs'][number],
       steps: ReturnType<typeof stepsOf>[],

@@ -1,4 +1,4 @@
-/** A saved run as a stage shows it: all lives together, causes before effects. */
+/** A saved run as a stage shows it: all incarnations together, causes before effects. */
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { protocolNames, type ProtocolName } from '#protocols/registry.ts';

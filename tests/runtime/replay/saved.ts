@@ -48,7 +48,7 @@ export function genesisOf(protocol: ProtocolName, { born: [context] }: Life): Ge
   };
 }
 
-/** The life as a tab records it: with the protocol's own rule for snapshots. */
+/** The incarnation as a tab records it: with the protocol's own rule for snapshots. */
 export function recorded(
   protocol: ProtocolName,
   size: Size = { eventsMax: 1_500 },

@@ -1,4 +1,4 @@
-/** Who can give orders in a room, as the keepers of honest tabs judge it. */
+/** Who can give orders in a room, as the config stores of honest tabs judge it. */
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import {
@@ -98,7 +98,7 @@ beforeEach(async () => {
 });
 
 describe('a guest', () => {
-  test('[T1] gives no order and makes no deputy with its own keeper', async () => {
+  test('[T1] gives no order and makes no deputy with its own config store', async () => {
     const before = guest.newest;
     await guest.order(() => ({ frozen: 1 }));
     await guest.orderDoor((door) => ({ ...door, removed: [ana.id] }));

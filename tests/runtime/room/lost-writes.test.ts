@@ -52,7 +52,7 @@ test('[DK3] a reload loses the kept writes, unless the disk was repaired', async
   expect((await open()).onLost).toHaveBeenCalledTimes(1);
 });
 
-test('[DK3] the last news of a terminated worker still counts', async () => {
+test('[DK3] the last report of a terminated worker still counts', async () => {
   const { writes } = await pages()();
   writes.crashed();
   writes.report(kept);

@@ -99,7 +99,7 @@ afterEach(() => {
   for (const { session } of members) session.leave('it left the room');
 });
 
-test('[T2] a removed member gets the signed order, then loses its links, and gets no new ones', async () => {
+test('[T2] a removed member gets the signed policy, then loses its links, and gets no new ones', async () => {
   const { id, options } = eve.session;
   await ana.session.configStore.orderDoor((door) => ({ ...door, removed: [id] }));
   await allFollowAna(ben, eve);

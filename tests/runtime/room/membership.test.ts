@@ -75,7 +75,7 @@ test('[T4] a latecomer believes a facilitator when the first seats have left', (
   expect(tab.ring()).toBe('de');
 });
 
-test('[T4] a former seat tells the change, and still knows it after a reload', () => {
+test('[T4] a former seat broadcasts the change, and still knows it after a reload', () => {
   const tab = tabOf('a');
   tab.begin();
   tab.hear('bc', 'bcd', 5);

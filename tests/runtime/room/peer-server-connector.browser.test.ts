@@ -31,7 +31,7 @@ const clock = new PlainClock();
 class Tab {
   readonly events: SignalingEvent[] = [];
   readonly client: SignalingClient;
-  /** The newest order that it knows. */
+  /** The newest policy that it knows. */
   order: SignedOrder | null = null;
 
   constructor(
@@ -159,7 +159,7 @@ describe('by a PeerServer', () => {
     expect(await late.refused()).toBe('room-locked');
   });
 
-  test('[T7] a guest waits at the signaling host until an order admits it', async () => {
+  test('[T7] a guest waits at the signaling host until a policy admits it', async () => {
     const { ana, ben, code } = await openRoom();
     const zoe = await newTab('Zoe');
     const door: Door = { ...openDoor, entry: 'approval' };

@@ -55,7 +55,7 @@ function linked() {
 }
 
 describe('the recordings of a replica', () => {
-  test('begin with the head of each life, and say how it ended', async () => {
+  test('begin with the header of each incarnation, and say how it ended', async () => {
     const kept = recordings();
     expect(kept.lives.begin(head(1))).toBe(true);
     expect(kept.lives.add(1, step(1))).toBe(true);
@@ -78,7 +78,7 @@ describe('the recordings of a replica', () => {
     expect(linesIn(await kept.own())).toHaveLength(9);
   });
 
-  test('reach another tab in parts, up to the moment at which it asked', async () => {
+  test('reach another tab in chunks, up to the moment at which it asked', async () => {
     const { anas, bens, told } = linked();
     anas.lives.begin(head(1));
     for (let i = 0; i < 8; i++) anas.lives.add(1, step(i, partBytesMax / 2));
@@ -116,7 +116,7 @@ describe('the recordings of a replica', () => {
     expect(await alone.of(ben)).toEqual({ packed: new Uint8Array(), isWhole: false });
   });
 
-  test('stay within their space: old lives make room, and one that fills it alone ends', async () => {
+  test('stay within their space: old incarnations make room, and one that fills it alone ends', async () => {
     const { lives } = recordings();
     const mebibyte = step(0, 2 ** 20);
     const most = Math.floor(recordedBytesMax / mebibyte.length);

@@ -1,4 +1,4 @@
-/** An idle tab sends few reports about its machine, and holds no news back. */
+/** An idle tab sends few reports about its machine, and holds no change back. */
 import { expect, test } from 'vitest';
 import { noSettings } from '#runtime/controls/actions.ts';
 import type { MachineReport, TabPace } from '#runtime/room/messages.ts';

@@ -104,7 +104,7 @@ describe('a genesis', () => {
     expect(new Set([...digests, genesisDigest(genesis)]).size).toBe(others.length + 1);
   });
 
-  test('may take its pace from a round trip, within bounds', () => {
+  test('may take its timing profile from a round trip, within bounds', () => {
     const measured = { ...genesis, profile: { tripMs: 130 } };
     expect(v.is(genesisSchema, measured)).toBe(true);
     expect(settingOf(measured).timing).toMatchObject({ electionTicksMin: 1_500 });

@@ -21,7 +21,7 @@ export class SavingRoom {
   readonly clock = new ManualClock();
   readonly genesis: Genesis;
   readonly ids: readonly MemberId[];
-  /** The first life of each replica. */
+  /** The first incarnation of each replica. */
   readonly lives: readonly Life[];
   /** Replaces a member's answer; `null`: it is silent. */
   readonly answers = new Map<MemberId, Bytes | null>();

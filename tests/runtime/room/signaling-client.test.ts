@@ -33,7 +33,7 @@ const other = newKeys().id;
 const order = orderOf('ABCDEF', identity('Leo'));
 const news = { type: 'departed', member: other } as const;
 
-/** A signaling server controlled by the test: it welcomes, notes what it is told, and sends what the test wants. */
+/** A signaling server controlled by the test: it welcomes, records what it receives, and sends what the test wants. */
 class FakeServer {
   readonly sockets: Socket[] = [];
   readonly heard: Record<string, unknown>[] = [];
@@ -308,7 +308,7 @@ describe('inside', () => {
     expect(heard).toEqual(['offer', 'candidate']);
   });
 
-  test('an order goes out, and a refusal comes back as a sentence', async () => {
+  test('a policy goes out, and a refusal comes back as a sentence', async () => {
     await comeIn();
     client.carry(order);
     await until('the server has it', () => signaling.heard.length === 2);
@@ -350,7 +350,7 @@ describe('inside', () => {
     expect(client.badMessages).toBe(9);
   });
 
-  test('news that comes before it is inside is ignored', async () => {
+  test('events that come before it is inside are ignored', async () => {
     client.enter({ type: 'create' });
     await until('it has asked', () => signaling.heard.length === 1);
     signaling.say({ type: 'departed', member: other });

@@ -1,4 +1,4 @@
-/** Sections with any words in them, for tests of the ways on which messages travel. */
+/** Sections with any text in them, for tests of the routing of messages. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Section } from '#runtime/mesh/transport.ts';
 import { Guard } from '#runtime/room/guard/guard.ts';

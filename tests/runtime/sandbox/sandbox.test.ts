@@ -40,7 +40,7 @@ test('the short names are those of the installed build', () => {
   );
 });
 
-describe('a life', () => {
+describe('an instance of a file', () => {
   test('keeps its state between calls, and shares none with another', () => {
     const file = compiled(
       'let n = 0; function main() { Object.prototype.seen ??= n; return [++n, {}.seen]; }',
@@ -50,7 +50,7 @@ describe('a life', () => {
     expect([first.call(''), first.call(''), second.call('')]).toEqual(['[1,0]', '[2,0]', '[1,0]']);
   });
 
-  test('finds nothing of the life that had its memory', () => {
+  test('finds nothing of the instance that had its memory', () => {
     answerOf('function main() { globalThis.left = Array.prototype.left = 1; }');
     expect(answerOf('function main() { return [typeof left, typeof [].left]; }')).toBe(
       '["undefined","undefined"]',

@@ -53,7 +53,7 @@ const leaderOf = ({ last }: Timeline): number =>
   last.replicas.findIndex(({ summary }) => summary?.role === 'leader');
 const termsOf = ({ last }: Timeline) => last.replicas.map(({ summary }) => summary?.term);
 
-/** Three replicas at the pace *Wi-Fi*, which have committed x = old. */
+/** Three replicas with the timing profile *Wi-Fi*, which have committed x = old. */
 async function three(name: ProtocolName, seed = 1) {
   const timeline = await played(idle(name, seed, 'wifi', 3));
   act(timeline, put(0, 'old'));

@@ -273,7 +273,7 @@ test.each(sampled(withLog))(
   },
 );
 
-test('the forecast warns of a disk that is slow for the pace', async () => {
+test('the forecast warns of a disk that is slow for the timing profile', async () => {
   const { timeline, L, A } = await atWork('raft');
   const outcomes = () => [50, 1_000].map((ms) => forecastOf(timeline, L, slowDisk(ms)).outcome);
   expect(outcomes().map((text) => text.includes('may replace you'))).toEqual([false, true]);

@@ -183,7 +183,7 @@ describe('machines', () => {
     expect(violation).not.toBeNull();
   });
 
-  test('[F19] an order of a person reaches the machine', () => {
+  test('[F19] an operation of a person reaches the machine', () => {
     const transfer: ScriptStep = { type: 'transfer', at: 1_000, machine: 0, to: 1 };
     const members: ScriptStep = {
       type: 'membership',

@@ -2,7 +2,7 @@
 import type { ProtocolName } from '#protocols/registry.ts';
 
 /**
- * The id of an invariant or a rule. With `seed`, the hunt with random faults starts there instead of at 1, only to save
+ * The id of an invariant or a rule. With `seed`, the search with random faults starts there instead of at 1, only to save
  * time: `npm run synod -- bugs` prints the seed.
  */
 type FoundBy = string | { readonly by: string; readonly seed: number };

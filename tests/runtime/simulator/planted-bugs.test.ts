@@ -36,11 +36,11 @@ describe.each(protocolNames)('%s', (protocol) => {
   );
 
   const hunted = bugs.filter(({ scripts }) => scripts.length === 0);
-  // Raft's hunts are the shortest.
+  // Raft's searches are the shortest.
   const few = protocol === 'raft' ? hunted.slice(0, 1) : [];
   test.each(size({ quick: few, full: hunted }))('$name is found without a schedule', (bug) => {
     const { by, seed } = expected(bug.name);
-    // The search for livelocks costs little, so it goes first. A hunt throws if the honest protocol fails too.
+    // The search for livelocks costs little, so it goes first. A search throws if the honest protocol fails too.
     const found =
       hunt({ harness, bug, eventsMax: 0 }).found ??
       hunt({ harness, bug, eventsMax: 500_000, firstSeed: seed }).found;

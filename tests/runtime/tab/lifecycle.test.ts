@@ -1,4 +1,4 @@
-/** The orders for a tab's links after each event. */
+/** The effects on a tab's links after each event. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
@@ -12,7 +12,7 @@ import {
 const born: TabState = { presence: 'visible', network: 'online' };
 const kept: TabEvent = { type: 'pageshow', kept: true };
 
-/** The state and all orders after these events. */
+/** The state and all effects after these events. */
 function run(events: readonly TabEvent[]): { state: TabState; orders: TabOrder[] } {
   let state = born;
   const orders: TabOrder[] = [];
@@ -28,7 +28,7 @@ const plain = (...types: ('visible' | 'hidden' | 'freeze' | 'resume' | 'pagehide
   types.map((type): TabEvent => ({ type }));
 
 describe('a tab', () => {
-  test('that is hidden keeps its links, and tells that its page is slowed', () => {
+  test('that is hidden keeps its links, and broadcasts that its page is slowed', () => {
     expect(run(plain('hidden'))).toEqual({
       state: { presence: 'hidden', network: 'online' },
       orders: ['tell'],
@@ -39,13 +39,13 @@ describe('a tab', () => {
     expect(run(plain('hidden', 'visible')).orders).toContain('hold the screen');
   });
 
-  test('that is frozen tells this in time, and keeps its links', () => {
+  test('that is frozen broadcasts this in time, and keeps its links', () => {
     const { state, orders } = run(plain('hidden', 'freeze'));
     expect(state.presence).toBe('frozen');
     expect(orders).toEqual(['tell', 'tell']);
   });
 
-  test('that resumes probes its links and tells that it is back', () => {
+  test('that resumes probes its links and broadcasts that it is back', () => {
     expect(run(plain('hidden', 'freeze', 'resume')).orders.slice(2)).toEqual([
       'probe links',
       'tell',

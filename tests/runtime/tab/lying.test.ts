@@ -161,7 +161,7 @@ describe('a lying replica', () => {
     expect(replica.step(wake)).toEqual(honest.step(wake));
   });
 
-  test('obeys the last order, even if the lies of an earlier one are loaded later', async () => {
+  test('follows the last request, even if the lies of an earlier one are loaded later', async () => {
     const replica = new SwitchableReplica(honest, () => undefined);
     const late = replica.behave([behaviour('G1')], async () => {
       await new Promise((resolve) => setTimeout(resolve));
@@ -173,7 +173,7 @@ describe('a lying replica', () => {
   });
 });
 
-describe('a message in words', () => {
+describe('a message as text', () => {
   test('shows numbers, the first digits of digests, and commands', () => {
     const words = wordsOf(proposal);
     expect(words).toMatch(/^view 0, n 1, digest [0-9a-f]{8}, batch put x=1$/);

@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import { PaceMeter } from '#runtime/tab/pace.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';
 
-describe('the pace of a tab', () => {
+describe('the lag of a tab', () => {
   let worker: ManualClock;
   let page: ManualClock;
   let meter: PaceMeter;

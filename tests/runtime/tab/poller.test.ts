@@ -1,4 +1,4 @@
-/** The worker of an idle replica wakes seldom, and still tells news at once. */
+/** The worker of an idle replica wakes seldom, and still publishes updates at once. */
 import { expect, test } from 'vitest';
 import { Poller } from '#runtime/tab/replica/poller.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';

@@ -1,4 +1,4 @@
-/** Notes in a browser with full storage: Chromium keeps 5 million characters per origin. */
+/** Stored values in a browser with full storage: Chromium keeps 5 million characters per origin. */
 import { afterEach, expect, test } from 'vitest';
 import { browserStorage, tabStorage } from '#runtime/tab/storage/site-data.ts';
 

@@ -1,4 +1,4 @@
-/** Films a part of a page in real time, as an animated GIF. */
+/** Records a part of a page in real time, as an animated GIF. */
 import type { Locator } from '@playwright/test';
 import gifenc from 'gifenc';
 import { PNG } from 'pngjs';
@@ -38,7 +38,7 @@ function encode(frames: readonly FilmFrame[]): Uint8Array {
   return gif.bytes();
 }
 
-/** Films `part` while `act` runs. */
+/** Records `part` while `act` runs. */
 export async function film(part: Locator, act: () => Promise<void>): Promise<Uint8Array> {
   const clip = await part.boundingBox();
   if (!clip) throw new Error('the part to film is not in sight');

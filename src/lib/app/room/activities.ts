@@ -1,4 +1,4 @@
-/** The list of all that people can do in a room on top of its cluster. features/README.md says how to change it. */
+/** The registry of activities, which run in a room on top of its cluster. features/README.md says how to change it. */
 import { banksUi } from '#features/banks/ui/activity.ts';
 import { printerUi } from '#features/printer/ui/activity.ts';
 import { lessonsActivity } from '#features/workshop/activity.ts';

@@ -189,7 +189,7 @@ export class RoomScreen {
     this.#redraw.soon();
   }
 
-  /** Shows an important sentence until the next order succeeds or the next command is sent. */
+  /** Shows an important sentence until the facilitator's next action succeeds or the next command is sent. */
   setProblem(problem: string): void {
     this.#problem = problem;
     this.#redraw.soon();
@@ -227,7 +227,7 @@ export class RoomScreen {
       case 'faults':
       case 'store': {
         const now = this.#platform.clock.now();
-        // The next regular drawing shows a heartbeat, unless other news may have waited for it.
+        // The next regular drawing shows a heartbeat, unless other updates may have waited for it.
         if (!this.#heard?.hear(news, now)) return;
         this.#advance(now);
         break;
@@ -312,7 +312,7 @@ export class RoomScreen {
     this.#commands.settle(this.#eventWriter.committed, now, this.#heard?.patienceMs ?? 0);
   }
 
-  /** Takes back what removed members have said, in the past too (T4). */
+  /** Deletes what removed members have reported, in the past too (T4). */
   #forgetRemoved(): void {
     const { removed } = this.session.door;
     this.#heard?.readmitExcept(removed);
@@ -321,7 +321,7 @@ export class RoomScreen {
     }
   }
 
-  /** Whether nothing in `view` changes without news: no time counts up, and no timer runs down. */
+  /** Whether nothing in `view` changes without an event: no time counts up, and no timer runs down. */
   #isCalm({ seats }: RoomView): boolean {
     const isLive = this.lookBack.picture === null;
     return (

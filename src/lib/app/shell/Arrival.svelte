@@ -18,7 +18,7 @@
   import './app.svelte.ts';
   import Inside from './Inside.svelte';
 
-  /** Enters the room of the address, and shows it or says what is in the way. */
+  /** Enters the room of the address, and shows it or the problem. */
   const app = getApp();
   const typed = $derived(page.params.code ?? '');
   const code = $derived(parseCode(typed) ?? typed);

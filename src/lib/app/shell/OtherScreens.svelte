@@ -5,7 +5,7 @@
   import type { TabScreens } from './tab-screens.svelte.ts';
   import TabMembers from './TabMembers.svelte';
 
-  /** Above the controls: the way back to a lesson, an activity or the wall, and to the screens of this tab's bots. */
+  /** Above the controls: buttons that lead back to a lesson, an activity or the wall, and to this tab's bots. */
   interface Props {
     readonly back: BackTarget | null;
     /** What happens in the lesson now. */

@@ -25,7 +25,7 @@
   const place = placeIn(location.hash);
   let others = $state.raw<readonly TabName[]>([]);
 
-  /** How often the host looks whether the others have linked, in ms. A hidden screen has no view to watch. */
+  /** How often the host checks whether the others have linked, in ms. A hidden screen has no view to watch. */
   const lookMs = 200;
 
   function startWhenLinked(app: App, screen: RoomScreen): void {

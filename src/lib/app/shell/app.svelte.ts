@@ -79,7 +79,7 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
   onStanding: (standing: Standing | null) => void = () => undefined;
 
   readonly #importMembers: () => Promise<Code>;
-  /** People press twice, or go back while a seat opens. So one way in or out ends before the next begins. */
+  /** People press twice, or go back while a seat opens. So entering and leaving run one at a time. */
   readonly #moves = new SerialQueue();
   /** Calls of {@link goHome} that wait for their turn. The address has left the room already. */
   #waysHome = 0;
@@ -162,7 +162,7 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
 
   /**
    * Enters a room by its link: with this tab's seat, else one of this browser's, else after asking for a name.
-   * `meets`: the PeerServer in the link; `null`: the one the seat used before, or the page's own server.
+   * `peers`: the PeerServer in the link; `null`: the one the seat used before, or the page's own server.
    */
   arrive(link: RoomLink, meets: PeerPlace | null): Promise<void> {
     return this.#moves.run(() => this.#arrive(link, meets));
@@ -308,7 +308,7 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
     return here?.code === code && (founder ?? here.founder) === here.founder;
   }
 
-  /** If not, the tab says why, and is no longer busy. */
+  /** Whether the chosen signaling server can be used. If not, the tab shows why, and is no longer busy. */
   async #canMeet(): Promise<boolean> {
     const isReachable = await this.rendezvous.isReachable();
     this.problem = this.rendezvous.problem ?? (isReachable ? '' : needsNetwork);

@@ -1,4 +1,4 @@
-/** What happens to a code or a link that somebody has typed. */
+/** Navigates to the room of a code or a link that somebody has typed. */
 import { goto } from '$app/navigation';
 import type { AppOpening } from './context.ts';
 

@@ -15,7 +15,7 @@ export class FormerRoom {
     this.#visit = visit;
   }
 
-  /** Invites everybody to the room of `visit`, and then leaves. */
+  /** Invites everybody to the given room, and then leaves. */
   inviteTo({ code, session: { founder } }: RoomHandle): void {
     const { router, options } = this.#visit.session;
     router.broadcast({ type: 'invitation', code, founder });

@@ -1,4 +1,4 @@
-/** The code that only members need, but for their page. A guest in the hall loads it when a hand goes up, or a seat is given. */
+/** The modules that only members need, without components. A hall guest loads them on a raised hand or a new seat. */
 export { TabSession, chooseGroup } from '#runtime/room/entry/tab-session.ts';
 export { studentDraft } from '#features/own-code/ui/own-file/draft.ts';
 export { activities } from '#app/room/activities.ts';

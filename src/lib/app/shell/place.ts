@@ -1,4 +1,4 @@
-/** The places of a tab: outside any room (`home`), in a room, or a page about a problem. */
+/** Where a tab is: outside any room (`home`), in a room, or a page about a problem. */
 import type { SignalingError } from '#signaling/rules/messages.ts';
 import type { HallHandle } from '#runtime/room/entry/hall-entry.ts';
 import type { SeatOutcome } from '#runtime/room/seats/seats.ts';
@@ -22,7 +22,7 @@ export type TabPlace =
   | { readonly at: 'moving'; readonly to: 'hall' | 'members' }
   | { readonly at: 'trouble'; readonly trouble: PageProblem; readonly detail: string };
 
-/** Refusals of the signaling server that have a page of their own. The others are shown in the server's words. */
+/** Refusals of the signaling server that have a page of their own. The others show the server's text. */
 const troubles: Partial<Record<SignalingError, PageProblem>> = {
   'no-such-room': 'unknownRoom',
   'too-many-codes': 'tooManyCodes',
@@ -33,7 +33,7 @@ const troubles: Partial<Record<SignalingError, PageProblem>> = {
   removed: 'removed',
 };
 
-/** The page for a refusal of the signaling server. `why`: the server's words. */
+/** The page for a refusal of the signaling server. `why`: the server's text. */
 export async function troubleOfRefusal(
   error: SignalingError,
   why: string,

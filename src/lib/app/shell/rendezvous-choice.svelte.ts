@@ -25,7 +25,7 @@ export const needsNetwork =
   'A room needs a network, and this device reaches no server. Lessons and “Try alone” work without one.';
 
 export class RendezvousChoice {
-  /** Whether the page came with a server of ours; `null` until that is known. */
+  /** Whether the page came from a Synod server; `null` until that is known. */
   ours = $state<boolean | null>(null);
   /** `null`: the page's own server. */
   place = $state.raw<PeerPlace | null>(null);
@@ -36,7 +36,7 @@ export class RendezvousChoice {
     this.#platform = platform;
   }
 
-  /** Looks for a server of ours, until the site has answered. On a static host, chooses a PeerServer. */
+  /** Probes for a Synod server, until the site has answered. On a static host, chooses a PeerServer. */
   learn(): Promise<void> {
     return (this.#learning ??= this.#learn());
   }

@@ -115,7 +115,7 @@ export function selectScreen(
   }
 }
 
-/** A member's facts, and what follows from them for a projector. */
+/** A member's state, and what follows from it for a projector. */
 interface Viewer extends MemberFacts, DisplayFacts {
   /** The device only shows the room, and no person plays on it. */
   readonly isDisplayOnly: boolean;
@@ -191,7 +191,7 @@ function backOf(viewer: Viewer, { type }: MemberContent): BackTarget | null {
   if (viewer.lessons) return { type: 'lesson' };
   const activity = activityOf(viewer, 'room');
   if (activity) return { type: 'activity', noun: activity.noun };
-  // A facilitator has this button among the orders.
+  // A facilitator has this button in the menu *Room*.
   return viewer.isDisplayOnly && !viewer.isFacilitator ? { type: 'wall' } : null;
 }
 

@@ -1,4 +1,4 @@
-/** Carries out the orders of the tab's lifecycle (tab/lifecycle.ts), and keeps the screen on. */
+/** Performs the effects of the tab's lifecycle (tab/lifecycle.ts), and keeps the screen on. */
 import type { RoomConnection } from '#runtime/room/entry/room-connection.ts';
 import { stepTab, type TabEvent, type TabOrder, type TabState } from '#runtime/tab/lifecycle.ts';
 import { ScreenHold } from '#runtime/tab/screen-hold.ts';

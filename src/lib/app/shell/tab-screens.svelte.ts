@@ -30,7 +30,7 @@ export class TabScreens {
     return selectScreen(place, this.shown && factsOf(this.shown, this.wantsControls), display);
   }
 
-  /** Makes the screens match `visits`. Existing screens stay, and so does the choice of the visible one. */
+  /** Makes the screens match `handles`. Existing screens stay, and so does the choice of the visible one. */
   hold(visits: readonly RoomHandle[], open: (visit: RoomHandle) => RoomScreen): void {
     const before = this.all;
     const shown = this.shown?.session;

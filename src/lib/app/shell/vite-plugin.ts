@@ -1,6 +1,6 @@
 /**
- * Bundles the way into a room as a few large files. By itself, the bundler makes a file for each set of pages that
- * share some code. Requests and bytes (gzip) of a scanned link, from its start:
+ * Bundles the code for entering a room as a few large chunks. By itself, the bundler makes one for each set of
+ * pages that share some code. Requests and bytes (gzip) of a scanned link, from its start:
  *
  * | until        | with this plugin | without it  |
  * |--------------|------------------|-------------|
@@ -14,7 +14,7 @@ import { normalizePath, type Plugin } from 'vite';
 const page = (route: string): string => `src/routes/${route}/+page.svelte`;
 
 /**
- * A part has the code on the way into a room that its roots import, except what an earlier part has. The parts `small`
+ * A chunk has the code for entering a room that its roots import, except what an earlier chunk has. The chunks `small`
  * and `protocols` exist so that their pages need not wait for the app.
  */
 const parts = {
@@ -42,7 +42,7 @@ const wayRoots = [...parts.first, ...parts.app, ...parts.hall, ...parts.room];
 /** `common` is the hall's share of `protocols`: a guest in the hall must not load the protocols for it. */
 const partNames = ['first', 'small', 'common', 'protocols', 'app', 'hall', 'room'];
 
-/** `embed.html` must load neither the router nor the code of rooms, so its share of each part is a file of its own. */
+/** `embed.html` must load neither the router nor the code of rooms, so its share of each chunk is a file of its own. */
 const embedRoots = ['src/lib/app/embed/main.ts'];
 
 /** The modules at the paths `roots`, and all that they lead to. */

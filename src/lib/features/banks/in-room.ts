@@ -40,7 +40,7 @@ function diskOf(tabStorage: KeyValueStorage, { tab, startedAt }: BanksOrder): Hu
   };
 }
 
-/** It follows the orders with one hub and one start. All its messages travel in the big room. */
+/** It follows all configs with one hub and one start. All its messages travel in the big room. */
 export class RoomBanking {
   /** The hub's newest. */
   board: Board;
@@ -56,7 +56,7 @@ export class RoomBanking {
   #order: BanksOrder;
   #timer: TimerHandle;
   #heardAt: number;
-  /** As the own replica sees it, or without one the last that was heard. */
+  /** As the own replica sees it, or without one the last that was reported. */
   #leader: MemberId | null = null;
 
   /** @param changed called a few times a second */

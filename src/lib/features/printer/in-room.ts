@@ -1,4 +1,4 @@
-/** One member's desk in a room, and the printer if it is in this tab. `features/printer/simulation` does the same alone. */
+/** One member's print client in a room, and the print server if this tab has it. `simulation/` does the same alone. */
 import * as v from 'valibot';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { hasLog } from '#protocols/shared/contract/protocol.ts';
@@ -29,7 +29,7 @@ const noteSchema = v.pipe(
   v.strictObject({ id: v.number(), memory: officeMemorySchema }),
 );
 
-/** The parts that serve one printer and one store. */
+/** The components that serve one printer and one store. */
 interface Parts {
   readonly desk: PrintingDesk;
   readonly office: Office | null;
@@ -37,7 +37,7 @@ interface Parts {
   run: EpochRun;
 }
 
-/** It follows one order of the room config, and the switches of later orders with the same `id` and `tab`. */
+/** It follows one printer config, and the switches of later configs with the same `id` and `tab`. */
 export class RoomPrinting {
   /** The printer's newest; `null` before the first. */
   board: PrinterBoard | null = null;

@@ -1,4 +1,4 @@
-/** Lessons as an activity: only messages. The room config's `conductor` says whether they run, because the hall needs that too. */
+/** Lessons as an activity: only messages. They run while the room config names a presenter: the hall needs that too. */
 import type { Activity } from '#runtime/room/activity.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import type { ActivityChannel } from '#runtime/room/router.ts';

@@ -28,7 +28,7 @@ export const budgets = {
     depthMax: 600,
   },
 
-  /** A link to a run or an agenda: its letters, and its text after unpacking. Also the file of an agenda. */
+  /** A link to a run or an agenda: its encoded payload, and its text after unpacking. Also the file of an agenda. */
   link: { lettersMax: 100_000, bytesMax: 4_194_304 },
 
   /** A file that is opened in the editor: the browser stores it again at every key. */
@@ -77,7 +77,7 @@ export const budgets = {
     charactersMax: 536_870_912,
     /** Starts of its replica: each needs a core. */
     livesMax: 256,
-    /** Evidence in one life, and its size: it stays in the memory, and its signatures are verified. */
+    /** Evidence in one incarnation, and its size: it stays in the memory, and its signatures are verified. */
     proofsMax: 1_024,
     proofCharactersMax: 16_777_216,
     /** The answers of its files, which a page keeps to show the run: a small file can answer with megabytes. */
@@ -88,9 +88,9 @@ export const budgets = {
 
   /** *Save this run*. */
   saving: {
-    /** How long to wait for one part of a recording. */
+    /** How long to wait for one chunk of a recording. */
     partMs: 5_000,
-    /** How long to wait for a whole one, at first and for each part that came: a slow sender must not hold the saver. */
+    /** How long to wait for a whole one, at first and for each chunk that came: a slow sender must not hold the saver. */
     askingMs: 15_000,
     askingMsPerPart: 1_000,
     askingMsMax: 120_000,

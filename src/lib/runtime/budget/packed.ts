@@ -1,4 +1,4 @@
-/** A text as the letters of a link: gzip, and then base64 for addresses. */
+/** A text as the payload of a link: gzip, and then base64 for addresses. */
 import { Gunzip, gzipSync, strFromU8, strToU8 } from 'fflate';
 import { budgets, grouped, mebibytes, OverBudget } from './limits.ts';
 
@@ -6,7 +6,7 @@ const { lettersMax, bytesMax } = budgets.link;
 /** Packed bytes that are read at once. They may expand to a thousand times as many. */
 const sliceBytes = 1_024;
 
-/** `null` if `text` or its letters are over the budget of a link. */
+/** `null` if `text` or its payload is over the budget of a link. */
 export function linkLetters(text: string): string | null {
   const bytes = strToU8(text);
   if (bytes.length > bytesMax) return null;

@@ -20,7 +20,7 @@ export class Watchdog {
 
   /**
    * @param silenceMsMax measured by a {@link Stopwatch}, so a device that slept does not blame the thread
-   * @param onSilence called once; then the watchdog rests
+   * @param onSilence called once; then the watchdog is disarmed
    */
   constructor(silenceMsMax: number, onSilence: () => void, now?: Now, repeat = byInterval) {
     this.#repeat = repeat;

@@ -1,7 +1,7 @@
 /**
- * What a person can do to one replica and its client. Buttons, bots and lessons all say it with a {@link ReplicaAction}.
- * A tab performs it in `room/controls.ts`, and the simulator in `ui/screens/alone/actions.ts`. Both switch over all types, so a
- * new action does not compile until both have it.
+ * What a person can do to one replica and its client. Buttons, bots and lessons all express it as a {@link ReplicaAction}.
+ * A tab performs it in `room/controls.ts`, and the simulator in `ui/screens/alone/actions.ts`. Both switch over all
+ * types, so a new action does not compile until both have it.
  */
 import * as v from 'valibot';
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';

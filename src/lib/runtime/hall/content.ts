@@ -34,7 +34,7 @@ export interface HallContentSchemas<View extends HallContent = HallContent> {
   readonly progress: v.GenericSchema<unknown, NonNullable<View['lesson']>['progress']>;
 }
 
-/** The keys and values of guests whose writers the host tells a remote: those of two batches of writes. */
+/** The keys and values of guests whose writers the host sends to a remote: those of two batches of writes. */
 export const latestWritesMax = 32;
 
 /** The answers to one question. An accusation has one for each seat. */
@@ -48,10 +48,10 @@ export const voteSchema = v.strictObject({
 export type Vote = Frozen<v.InferOutput<typeof voteSchema>>;
 
 export const ownVotesSchema = v.strictObject({
-  /** The newest one that the conductor has counted and stored. This confirms it. */
+  /** The newest one that the presenter has counted and stored. This confirms it. */
   vote: v.nullable(voteSchema),
   /** `null` unless the room keeps a score. */
   score: v.nullable(integerSchema),
 });
-/** What the conductor tells one person alone. */
+/** What the presenter sends to one person alone. */
 export type OwnVotes = Frozen<v.InferOutput<typeof ownVotesSchema>>;

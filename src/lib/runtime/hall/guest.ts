@@ -1,5 +1,5 @@
 /**
- * One guest in a hall: what its screen shows, and what its person can do. It needs only a line to the server, so a
+ * One guest in a hall: what its screen shows, and what its person can do. It needs only a connection to the server, so a
  * script can be a guest too.
  */
 import * as v from 'valibot';
@@ -36,7 +36,7 @@ export interface HallGuestOptions<View extends HallContent> {
   readonly crypto: Cryptography;
   readonly clock: Clock;
   readonly schemas: HallContentSchemas<View>;
-  /** Keeps the vote and the hand through a reload. */
+  /** Stores the vote and the hand for a reload. */
   readonly store?: HallStore;
   /** A screen that only watches. The host counts it neither as a person nor as a voter. */
   readonly isWatching?: boolean;
@@ -50,9 +50,9 @@ export interface HallWrite extends HallPut {
 }
 
 export interface HallGuestState<View extends HallContent = HallContent> {
-  /** If not, the rest is what the host said last. */
+  /** If not, the rest is what the host sent last. */
   readonly isHostHeard: boolean;
-  /** Both as all screens show them; empty until the host has said them. */
+  /** Both as all screens show them; empty until the host has sent them. */
   readonly hostName: string;
   readonly name: string;
   /** In the hall, with this guest. */
@@ -62,7 +62,7 @@ export interface HallGuestState<View extends HallContent = HallContent> {
   readonly view: View;
   /** `null` if none runs, or while a lesson has its own picture. */
   readonly cluster: HallCluster | null;
-  /** The vote that the conductor has counted, and the score. */
+  /** The vote that the presenter has counted, and the score. */
   readonly own: OwnVotes;
   /** The last vote of this guest. It is counted once `own.vote` is the same. */
   readonly sent: Vote | null;
@@ -104,7 +104,7 @@ const refreshMs = 30_000;
 /** A write that the host has not acknowledged by then may have been lost, or its answer. */
 const writeMsMax = 35_000;
 const writesMax = 5;
-/** Presses that come faster are sent as one, so that a nervous thumb stays within the table. */
+/** Presses that come faster are sent as one, so that a nervous thumb stays within the rate limit. */
 const statusRate = { burst: 10, everyMs: 600 };
 
 export class HallGuest<View extends HallContent = HallContent> {
@@ -135,7 +135,7 @@ export class HallGuest<View extends HallContent = HallContent> {
 
   /** It stays the same object until something changes. */
   get state(): HallGuestState<View> {
-    // The line to the host has checked the view and its progress with the schemas of `View`.
+    // The channel to the host has checked the view and its progress with the schemas of `View`.
     return this.#state as HallGuestState<View>;
   }
 
@@ -178,7 +178,7 @@ export class HallGuest<View extends HallContent = HallContent> {
     return true;
   }
 
-  /** Sends the code on the founder's screen. If it is right, an order makes this device a member. */
+  /** Sends the code on the founder's screen. If it is right, a policy makes this device a member. */
   askPairing(code: string): void {
     this.#pairingCode = code;
     this.#look();

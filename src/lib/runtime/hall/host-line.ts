@@ -1,5 +1,5 @@
 /**
- * A guest's line to the host: it finds the host among the facilitators, shakes hands, and opens what the host sends.
+ * A guest's channel to the host: it finds the host among the facilitators, shakes hands, and opens what the host sends.
  * The server names the founder and shows delegations. Only the founder's signature makes a deputy.
  */
 import { hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';

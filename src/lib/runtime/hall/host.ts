@@ -33,12 +33,12 @@ export type { HallPerson };
 export interface HostedRoom {
   readonly code: string;
   order(): SignedOrder | null;
-  /** `null` unless this tab is the host. Otherwise 0 for the conductor, and more for those who stand in. */
+  /** `null` unless this tab is the host. Otherwise 0 for the presenter, and more for those who stand in. */
   rank(): number | null;
   nameOf(id: MemberId): string;
   /** Whether big screens show an empty page. */
   isBlank(): boolean;
-  /** Whether a facilitator conducts lessons. */
+  /** Whether a facilitator presents lessons. */
   hasLessons(): boolean;
   /** Whether the cluster takes writes, apart from lessons. */
   writing(): Exclude<HallWriting, 'lesson'>;
@@ -59,9 +59,9 @@ export interface HallHostOptions {
 export type HallHostNews =
   /** {@link HallHost.guests} or {@link HallHost.isHost} has changed. At most a few times a second. */
   | { readonly type: 'changed' }
-  /** A guest has made its line to this host, or has made it again. */
+  /** A guest has opened its channel to this host, or has opened it again. */
   | { readonly type: 'welcomed'; readonly from: MemberId }
-  /** It comes again until {@link HallHost.tell} confirms it. Nobody has checked its turn. */
+  /** It comes again until {@link HallHost.sendVotes} confirms it. Nobody has checked its turn. */
   | { readonly type: 'vote'; readonly from: MemberId; readonly vote: Vote }
   /** A device has sent this code, to become a deputy. */
   | { readonly type: 'pair'; readonly from: MemberId; readonly code: string };
@@ -84,11 +84,11 @@ export class HallHost {
   /** `null` until this tab knows the lessons. */
   #view: HallContent | null = null;
   #cluster: HallCluster | null = null;
-  /** The order that all guests with the hall key were last checked against. */
+  /** The policy that all guests with the hall key were last checked against. */
   #checked: SignedOrder | null = null;
   /** The guests who got the hall key. */
   readonly #keyHolders = new Set<MemberId>();
-  /** The guests whose `own` is to be sent. */
+  /** The guests whose `update` is to be sent. */
   readonly #due = new Set<Visitor>();
   #announced = { guests: [] as readonly HallPerson[], isHost: false };
   #timer: TimerHandle | null = null;
@@ -155,7 +155,7 @@ export class HallHost {
     this.#cluster = cluster;
   }
 
-  /** Tells a guest its counted vote and its score: now, and again whenever it asks. */
+  /** Sends a guest its counted vote and its score: now, and again whenever it asks. */
   tell(id: MemberId, votes: OwnVotes): void {
     const visitor = this.#visitors.get(id);
     if (!visitor || isSame(visitor.votes, votes)) return;
@@ -257,7 +257,7 @@ export class HallHost {
     );
   }
 
-  /** If the door keeps out a guest who has the hall key, the others get a new one. The server may not obey the door. */
+  /** If the door keeps out a guest who has the hall key, the others get a new one. The server may not enforce the door. */
   #shutOut(order: SignedOrder): void {
     if (order === this.#checked) return;
     this.#checked = order;

@@ -1,4 +1,4 @@
-/** What the host and the guests of a hall tell each other. Each message has a row in table.ts. */
+/** What the host and the guests of a hall send each other. Each message has a rule in table.ts. */
 import * as v from 'valibot';
 import { integerSchema, resultSchema } from '#protocols/shared/contract/client.ts';
 import { wellFormed } from '#protocols/shared/contract/commands.ts';
@@ -15,7 +15,7 @@ export const hallLimits = {
   /** The store's entries that the hall sees, and the characters of each key and value. */
   entriesMax: 12,
   shownCharactersMax: 100,
-  /** The lost writes that the hall hears of, and the characters that say what each lost to. */
+  /** The lost writes that the hall gets, and the characters that say what each lost to. */
   lossesMax: 12,
   winnerCharactersMax: 400,
 } as const;
@@ -33,7 +33,7 @@ export const hallPutSchema = v.strictObject({
 });
 export type HallPut = Of<typeof hallPutSchema>;
 
-/** The host answers each of them with `own`. */
+/** The host answers each of them with an `update`. */
 export const fromGuestSchema = v.variant('type', [
   /** All that the guest wants the host to know, so that a new host needs nothing else. */
   v.strictObject({
@@ -72,12 +72,12 @@ const outcomeSchema = v.variant('type', [
 ]);
 export type HallWriteOutcome = Of<typeof outcomeSchema>;
 
-/** All that the host has to say to this guest alone. */
+/** All that the host has for this guest alone. */
 export const ownSchema = v.strictObject({
   type: v.literal('own'),
   /** As all screens show it. */
   name: shownName,
-  /** `null`: this host has not been told them yet. */
+  /** `null`: this host has not got them yet. */
   votes: v.nullable(ownVotesSchema),
   /** The last `hand` that the host has lowered. */
   loweredHand: v.nullable(integerSchema),

@@ -1,7 +1,7 @@
 /**
- * The picture of a cluster at one moment, as a few kB of plain data. The conductor makes it from the same reports as a
- * result's sentence (scene-making.ts), and every screen draws it in the same way (ui/cluster/scene). Like all texts of a lesson,
- * its texts have mentions in the place of names until a screen gets them.
+ * The picture of a cluster at one moment, as a few kB of plain data. The presenter makes it from the same reports as a
+ * result's sentence (scene-making.ts), and every screen draws it in the same way (ui/cluster/scene). Like all texts of
+ * a lesson, its texts have mentions in the place of names until a screen gets them.
  */
 import * as v from 'valibot';
 import type { Frozen } from '#protocols/shared/contract/summary.ts';
@@ -102,7 +102,10 @@ export const sceneSchema = v.strictObject({
   arrows: list(v.strictObject({ from: place, to: place, text }), seatsMax),
   /** What the numbers in the circles are: `term`. Empty if there are none. */
   eraWord: text,
-  /** The lesson's words for an entry that is final (`committed`), and for its place (`slot`; empty: places have no numbers). */
+  /**
+   * The lesson's words for an entry that is final (`committed`), and for its place (`slot`; empty: places have no
+   * numbers).
+   */
   logWords: v.nullable(v.strictObject({ final: text, place: text })),
   /** One large sentence, such as who told what to whom. It may be empty. */
   headline: text,

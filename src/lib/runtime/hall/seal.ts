@@ -51,7 +51,7 @@ function decrypted(key: Uint8Array, count: number, sealed: Uint8Array): Uint8Arr
   }
 }
 
-/** One end of the line between the host and one guest. */
+/** One end of the channel between the host and one guest. */
 export class PairSeal {
   readonly #sending: Uint8Array;
   readonly #receiving: Uint8Array;
@@ -108,7 +108,7 @@ interface Handshake {
   readonly room: string;
 }
 
-/** The host's answer to a `hello`, and its end of the new line. */
+/** The host's answer to a `hello`, and its end of the new channel. */
 export function welcomeFor(
   { hello, secret, room }: Handshake,
   hostKey: Uint8Array,
@@ -123,7 +123,7 @@ export function welcomeFor(
 /** The public key that a `welcome` names. Nothing has proved it yet. */
 export const hostKeyIn = (welcome: Uint8Array): Uint8Array => welcome.slice(1, 1 + keyBytes);
 
-/** The guest's end of the new line; `null` unless `welcome` answers this very `hello`. */
+/** The guest's end of the new channel; `null` unless `welcome` answers this very `hello`. */
 export function openWelcome(
   { hello, secret, room }: Handshake,
   welcome: Uint8Array,

@@ -1,6 +1,6 @@
 /**
- * One row for every message of a hall, as room/guard/table.ts has for members. A message without a row does not
- * compile. The host checks a guest's rows before it computes anything, and keeps its own.
+ * One rule for every message of a hall, as room/guard/table.ts has for members. A message without a rule does not
+ * compile. The host checks a guest's rules before it computes anything, and follows its own.
  */
 import type { FromGuest, HallOwn, ToHall } from './messages.ts';
 
@@ -21,7 +21,7 @@ export const guestRows: Readonly<Record<FromGuest['type'] | 'hello' | 'sealed', 
   pair: { kB: 0.1, rate: { burst: 3, perSecond: 0.1 } },
 };
 
-/** From the host. `welcome` and `own` answer a guest. Two facilitators may both host for a moment. */
+/** From the host. `welcome` and `update` answer a guest. Two facilitators may both host for a moment. */
 export const hostRows: Readonly<Record<ToHall['type'] | HallOwn['type'] | 'welcome', HallRule>> = {
   welcome: { kB: 0.2, rate: guestRows.hello.rate },
   own: { kB: 8, rate: guestRows.sealed.rate },
@@ -30,12 +30,12 @@ export const hostRows: Readonly<Record<ToHall['type'] | HallOwn['type'] | 'welco
 };
 
 /**
- * What the host drops or refuses of one guest. A guest who uses this up is not heard for {@link mutedMs}. An honest
+ * What the host drops or refuses of one guest. A guest who uses this up is muted for {@link mutedMs}. An honest
  * guest causes a few when its host changes.
  */
 export const refusalRate = { burst: 30, perSecond: 0.5 } as const;
 export const mutedMs = 60_000;
 
-/** The host says something at least this often, in ms, and a guest gives it up after {@link silenceMs}. */
+/** The host broadcasts at least this often, in ms, and a guest gives it up after {@link silenceMs}. */
 export const beatMs = 3_000;
 export const silenceMs = 10_000;

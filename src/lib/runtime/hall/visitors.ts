@@ -18,7 +18,7 @@ export interface HallPerson {
   readonly id: MemberId;
   /** What the person typed. Screens show the room's `nameOf` instead. */
   readonly name: string;
-  /** When this tab first heard of the guest, in ms since 1970. */
+  /** When this tab first learned of the guest, in ms since 1970. */
   readonly since: number;
   readonly isPresent: boolean;
   /** Whether it has ever proved its key to this tab. A bare socket at the server has not. */
@@ -42,7 +42,7 @@ const floodingMs = 300_000;
 /** A thousand arrivals cause few writes. */
 const storeEveryMs = 2_000;
 
-/** A guest with its line and its budgets. They belong to the key, so a new connection does not refill them. */
+/** A guest with its cipher and its rate limits. They belong to the key, so a new connection does not refill them. */
 export class Visitor {
   person: HallPerson;
   /** `null` until the server has announced the guest to this page. */
@@ -56,7 +56,7 @@ export class Visitor {
   /** The `hand` of its last status, and the last one that this tab has lowered. */
   hand: number | null = null;
   loweredHand: number | null = null;
-  /** The name that it was told last. */
+  /** The name that was last sent to it. */
   toldName = '';
   /** When it last got a state of its own, by the host's clock. */
   repeatedAt = -Infinity;
@@ -68,7 +68,7 @@ export class Visitor {
     this.person = { id, name, since, isPresent: false, ...unknown };
   }
 
-  /** Whether a message of this type and size is within its row. If so, it counts. */
+  /** Whether a message of this type and size is within its rule. If so, it counts. */
   allows(type: keyof typeof guestRows, bytes: number, now: number): boolean {
     const { kB, rate } = guestRows[type];
     return (

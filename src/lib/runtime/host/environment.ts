@@ -32,7 +32,7 @@ export interface AddressedReply {
 export interface Envelope<M> {
   /** First 16 hex digits of the genesis digest. Messages of another epoch are dropped. */
   readonly cluster: string;
-  /** How often the sender has started. Messages of an earlier incarnation are dropped once a later one was heard. */
+  /** How often the sender has started. Messages of an earlier incarnation are dropped once a later one has arrived. */
   readonly incarnation: number;
   readonly lamport: number;
   /** Vector clock, one count per seat in the order of the roster. */

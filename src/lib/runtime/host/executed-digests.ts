@@ -46,7 +46,7 @@ function digestOf({ index, command, result }: Applied): ExecutedDigest {
 export const commandDigestsIn = (effects: Effects): ExecutedDigest[] =>
   effects.filter((effect) => effect.type === 'apply').map(digestOf);
 
-/** Collects the digests of one life of a replica. */
+/** Collects the digests of one incarnation of a replica. */
 export class ExecutedDigests {
   readonly #service: Pick<Service, 'digest'> | null;
   #applied: Applied[] = [];

@@ -1,8 +1,8 @@
 /**
  * A slow or lying disk, as a wrapper around the real one. It is the same for every protocol, in a tab and in the
- * simulator. It lives in the memory of its replica's program, so a crash really loses what it keeps.
+ * simulator. It lives in the memory of its replica's program, so a crash really loses its cache.
  *
- * Each write gets the fault that was set when it came, and all are done in order. When a lie ends, the kept writes go
+ * Each write gets the fault that was set when it came, and all are done in order. When a lie ends, the cached writes go
  * to the real disk in one atomic write, before any later one. So the real disk always has a prefix of the writes.
  */
 import type { DiskFault } from '#protocols/shared/contract/disk-fault.ts';
@@ -19,7 +19,7 @@ export interface FaultyStorageOptions {
   readonly after: (ms: number, run: () => void) => void;
   /** The replica's log now. */
   readonly log: () => LogSummary;
-  /** Called before the first kept write is acknowledged, and when the real disk has all kept writes. */
+  /** Called before the first cached write is acknowledged, and when the real disk has all cached writes. */
   readonly turned?: () => void;
 }
 
@@ -66,7 +66,7 @@ export class FaultyStorage implements LoadedStorage {
     return { writes, storedIndex: storedIndexOf(this.#stored, this.#options.log()) };
   }
 
-  /** What the replica was told is stored, if the real disk has `real`. */
+  /** The state that was acknowledged to the replica, if the real disk has `real`. */
   claimed(real: DurableState): DurableState {
     if (this.#cache.count === 0) return real;
     const records = new Map(real);

@@ -1,6 +1,6 @@
 /**
  * Holds the input of a replica while its room is frozen. Its owner may let single messages pass, in any order. The gate
- * comes before the intake, which would keep back the votes that a quorum does not need.
+ * comes before the `InboundVerifier`, which would hold back the votes that a quorum does not need.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';

@@ -14,7 +14,7 @@ export type SendCommand = (command: ProgramCommand, answer: (result: Result) => 
 /** What the owner of a program gives to either driver. */
 export interface ProgramOwner<Output> {
   readonly output: (output: Output) => void;
-  /** The way to a store that a `send` names. Without a way, the command gets no answer. */
+  /** The route to a store that a `send` names. Without a route, the command gets no answer. */
   readonly wayTo?: (store: string) => SendCommand;
   /** The true time of day, in ms; by default, the driver's true clock. */
   readonly timeOfDay?: () => number;

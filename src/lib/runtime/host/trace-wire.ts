@@ -187,7 +187,7 @@ export interface ShownEvent<N> {
 }
 export type ShownEffect<N> = v.InferOutput<ReturnType<typeof effectSchema<N>>>;
 
-/** The event as other screens show it. */
+/** Converts an event to the form that is sent to other screens. */
 export function show<M, S, N>(
   protocol: ProtocolOutline<M, S, N>,
   event: TraceEvent<M, N>,

@@ -1,4 +1,4 @@
-/** One life of a lie in the sandbox. It trusts nothing that comes out. */
+/** One instance of a lie in the sandbox. It trusts nothing that comes out. */
 import * as v from 'valibot';
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import { FileError, type FileLife, type Sandbox } from '#protocols/shared/contract/sandbox.ts';

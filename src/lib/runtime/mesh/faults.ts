@@ -110,7 +110,7 @@ export class FaultyMesh implements MeshTransport {
     return true;
   }
 
-  /** Ends this tab's faults. Sections that a fault has delayed arrive now, in order. The delay of the pace stays. */
+  /** Ends this tab's faults. Sections that a fault has delayed arrive now, in order. The base delay stays. */
   heal(): void {
     for (const peer of this.#links.keys()) this.setFault(noFault(peer));
   }

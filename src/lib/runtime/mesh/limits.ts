@@ -33,9 +33,9 @@ export const meshLimits = {
    * slow phone 10 ms, but if 31 tabs share two cores, a message may wait for seconds.
    */
   stepTimeoutMs: 15_000,
-  /** From the last step of an introduction to the open channel. ICE gives up after about 17 s (Chromium 156). */
+  /** From the last step of a negotiation to the open channel. ICE gives up after about 17 s (Chromium 156). */
   connectTimeoutMs: 15_000,
-  /** For all steps of an introduction together: 31 tabs on two busy cores take half of it. */
+  /** For all steps of a negotiation together: 31 tabs on two busy cores take half of it. */
   connectMsMax: 60_000,
 
   /** Time for the last messages to leave before a connection is destroyed. */
@@ -77,7 +77,7 @@ export const meshLimits = {
   redialFreshMs: 200,
 
   /**
-   * If an introduction makes no progress for this long, the server relays. People who wait longer think it is broken.
+   * If a negotiation makes no progress for this long, the server relays. People who wait longer think it is broken.
    */
   relayAfterMs: 4_000,
   /** Short, since both ends are already connected to the server. */
@@ -99,7 +99,7 @@ export const meshLimits = {
    */
   offersBurst: 6,
   offerEveryMs: 5_000,
-  /** The same for all signals. An introduction has about ten, and the browser sends packets to each candidate. */
+  /** The same for all signals. A negotiation has about ten, and the browser sends packets to each candidate. */
   signalsBurst: 128,
   signalEveryMs: 200,
 

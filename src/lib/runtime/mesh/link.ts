@@ -196,7 +196,7 @@ export class Link {
   tick({ pace, heartbeatMs }: Look): void {
     if (this.#state === 'ended') return;
     const now = this.clock.now();
-    // This page slept and heard nothing. Frames that came meanwhile may still be queued.
+    // This page slept and received nothing. Frames that came meanwhile may still be queued.
     if (pace === 'late') this.#heardAt = now;
     const silent = now - this.#heardAt;
     if (this.#isSilent) this.#pulse.look(this.channel);
@@ -214,7 +214,7 @@ export class Link {
     this.#outbox.pump();
   }
 
-  /** Tells the other side why, and closes; no event follows. */
+  /** Sends the reason to the other side, and closes; no event follows. */
   leave(reason: CloseReason): void {
     if (this.#state === 'ended') return;
     this.#close();

@@ -95,7 +95,7 @@ export class PathSource implements ChannelSource {
     return plan.direct;
   }
 
-  /** Asks the server to relay when the introduction makes no progress. */
+  /** Asks the server to relay when the negotiation makes no progress. */
   #relayWhenStuck(peer: MemberId, plan: Plan): void {
     const steppedAt = Math.max(plan.dialledAt, this.steppedAt(peer));
     const wait = steppedAt + meshLimits.relayAfterMs - this.clock.now();

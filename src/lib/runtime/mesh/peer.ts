@@ -74,7 +74,7 @@ export class Peer {
     if (this.#link === null) this.#dialAnew();
   }
 
-  /** The peer has no link to us and asks to be dialled. It may be a new page whose old one never said bye. */
+  /** The peer has no link to us and asks to be dialled. It may be a new page whose old one never sent a bye. */
   dialRequested(): void {
     this.#present = true;
     // A dial that began after the last announcement already goes to the page that asks.
@@ -151,7 +151,7 @@ export class Peer {
     this.#tell();
   }
 
-  /** Says bye. The peer is not dialled until it is announced again. */
+  /** Sends a bye. The peer is not dialled until it is announced again. */
   leave(reason: CloseReason): void {
     this.#present = false;
     this.#cancelRedial();

@@ -58,7 +58,7 @@ export const introductionSchema = v.strictObject({
 });
 export type IntroductionStep = v.InferOutput<typeof introductionSchema>;
 
-/** `null` when it is not a step of an introduction. */
+/** `null` when it is not a step of a negotiation. */
 export function parseIntroduction(data: string): IntroductionStep | null {
   try {
     const result = v.safeParse(introductionSchema, JSON.parse(data), { abortEarly: true });

@@ -1,12 +1,12 @@
 /**
  * Lets several members in one tab share the links of that tab. One member, the tab's person, has links of its own. The
- * others ("lodgers", that is, bots) reach each other in memory. They reach members of another tab over the link between
+ * others, its bots, reach each other in memory. They reach members of another tab over the link between
  * the persons of the two tabs, in sections of kind `carried`:
  *
  * | to (16) | from (16) | a frame of relay.ts; nothing: `from` is not there |
  *
  * What is carried is an ordinary link between two members, with its own handshake and heartbeats. A tab has only the
- * keys of its own lodgers, so it cannot impersonate anybody else.
+ * keys of its own bots, so it cannot impersonate anybody else.
  */
 import { bytesToHex, concatBytes, hexToBytes } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
@@ -57,7 +57,7 @@ export class TabLines {
     this.#options = options;
   }
 
-  /** Channels for the tab's person: those of `direct`, and to the lodgers of this tab and of others. */
+  /** Channels for the tab's person: those of `direct`, and to the bots of this tab and of others. */
   own(direct: ChannelSource): ChannelSource {
     const { self, tabOf } = this.#options;
     const [near, carried] = this.#within(self);
@@ -67,7 +67,7 @@ export class TabLines {
     });
   }
 
-  /** Channels for a lodger of this tab. */
+  /** Channels for a bot of this tab. */
   lodger(id: MemberId): ChannelSource {
     const [near, carried] = this.#within(id);
     return new TabsSource([near, carried], (peer) => (this.#hub.member(peer) ? near : carried));
@@ -104,7 +104,7 @@ export class TabLines {
       relay: (to, bytes) => {
         extension.others.add(to);
         const line = this.#options.tabOf(to);
-        // `to` has ceased to be a lodger. The person's link to it is this very channel, which cannot carry itself.
+        // `to` has ceased to be a bot. The person's link to it is this very channel, which cannot carry itself.
         const isCircular = line === to && self === this.#options.self;
         if (isCircular || !this.#carry(line, { to, from: self, bytes })) undelivered(to);
       },

@@ -45,7 +45,7 @@ export type LinkState =
   | 'up'
   /** Up, but silent for longer than its heartbeats allow: a sleeping phone, a throttled tab, a dead network. */
   | 'suspect'
-  /** Gone. Dialled again with growing pauses, unless the other side said `bye`. */
+  /** Gone. Dialled again with growing pauses, unless the other side sent `bye`. */
   | 'down';
 
 /**
@@ -106,10 +106,10 @@ export interface MeshTransport {
   send(to: MemberId, sections: readonly Section[]): SendOutcome;
   /** Whether a trace for `to` would be sent at once. Traces should queue at the sender, not in the link. */
   idle(to: MemberId): boolean;
-  /** All peers ever heard of in this room, whatever their state. */
+  /** All peers ever known in this room, whatever their state. */
   links(): readonly LinkStatus[];
   onSections(receive: (from: MemberId, sections: readonly Section[]) => void): void;
   onLink(changed: (status: LinkStatus) => void): void;
-  /** Says `bye` with `reason` to every peer, so that they know within milliseconds, and closes. */
+  /** Sends `bye` with `reason` to every peer, so that they know within milliseconds, and closes. */
   leave(reason: CloseReason): void;
 }

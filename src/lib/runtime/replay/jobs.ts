@@ -9,7 +9,7 @@ import { replay } from './replay.ts';
 import { taping, type Tape } from './tapes.ts';
 import { replayWords, type ReplayWords } from './words.ts';
 
-/** What to do with students' files and lies in a recording. `tape`: run them, and keep their answers for a page. */
+/** What to do with students' files and lies in a recording. `record`: run them, and log their answers for a page. */
 export type ForeignCode = 'skip' | 'run' | 'tape';
 
 export interface Tried {
@@ -18,7 +18,7 @@ export interface Tried {
   readonly skipped: readonly MemberId[];
   /** Whether a recording has such code. */
   readonly hasForeignCode: boolean;
-  /** By the number of the life in the file. */
+  /** By the number of the incarnation in the file. */
   readonly tapes: ReadonlyMap<number, Tape>;
 }
 
@@ -44,7 +44,7 @@ function sandbox(): Promise<Sandbox> {
   return loading;
 }
 
-/** A member whose tapes are full is reported like a core that fails. */
+/** A member whose sandbox logs are full is reported like a core that fails. */
 function tapingInto(tapes: Map<number, Tape>) {
   const spent = new Map<MemberId, number>();
   return async (life: number, member: MemberId): Promise<Sandbox> => {

@@ -1,4 +1,4 @@
-/** Plays one life of a replica again: steps a new core through its events, and compares every effect. */
+/** Plays one incarnation of a replica again: steps a new core through its events, and compares every effect. */
 import * as v from 'valibot';
 import { declaredLies, type Behaviour } from '#protocols/shared/checking/behaviour.ts';
 import { replicaIdSchema } from '#protocols/shared/contract/client.ts';
@@ -28,20 +28,23 @@ export interface Difference {
   readonly now: { readonly effects: readonly unknown[] } | { readonly failure: string };
 }
 
-/** Where a life begins in its file: in the gzip file at `start`, after `lives` others. */
+/** Where an incarnation begins in its file: in the gzip file at `start`, after `incarnations` others. */
 export interface LifePosition {
   readonly start: number;
   readonly lives: number;
 }
 
-/** Gives one life the sandbox for its strangers' code: a real one in a thread that can be ended, or a tape in a page. */
+/**
+ * Gives one incarnation the sandbox for its strangers' code: a real one in a thread that can be ended, or a sandbox log
+ * in a page.
+ */
 export type LoadSandbox = () => Promise<Sandbox>;
 
 export interface LifeOptions {
   /** Whether names and values were left out of its file. */
   readonly anonymous: boolean;
   readonly place?: LifePosition;
-  /** Without it, strangers' code does not run, and a life with such code is not replayed. */
+  /** Without it, strangers' code does not run, and an incarnation with such code is not replayed. */
   readonly loadSandbox?: LoadSandbox | undefined;
 }
 
@@ -61,12 +64,12 @@ export class ReplayedLife implements MarkedLife {
   end: LifeEnd | null = null;
   /** The settings of its device at the present step. */
   device = soundDevice;
-  /** Its lies at the present step, as other members were told of them. It is replaced when they change. */
+  /** Its lies at the present step, as they were declared to other members. It is replaced when they change. */
   declared: readonly Behaviour[] = [];
   /** Whether its disk was not empty at its start. */
   isLater = false;
   difference: Difference | null = null;
-  /** Why it cannot be replayed, in words; `null` if it can. */
+  /** Why it cannot be replayed, as a sentence; `null` if it can. */
   problem: string | null = null;
   /** Whether its recording is false or too much work, so that no stage may show it. */
   isRefused = false;
@@ -102,13 +105,13 @@ export class ReplayedLife implements MarkedLife {
     return life;
   }
 
-  /** It takes no more steps. Its state stays, and the next life gets the memory of its sandbox. */
+  /** It takes no more steps. Its state stays, and the next incarnation gets the memory of its sandbox. */
   close(): void {
     this.#honest?.close?.();
     this.#current = null;
   }
 
-  /** The same life before its first step. */
+  /** The same incarnation before its first step. */
   again(): Promise<ReplayedLife> {
     return ReplayedLife.begin(this.head, this.#options);
   }
@@ -181,7 +184,7 @@ export class ReplayedLife implements MarkedLife {
     }
   }
 
-  /** Never rejects: a line that cannot be taken spoils only this life. */
+  /** Never rejects: a line that cannot be taken spoils only this incarnation. */
   async playLine(line: Exclude<SavedLine, { type: 'run' | 'life' }>): Promise<void> {
     try {
       if (line.type === 'step') this.#step(line);

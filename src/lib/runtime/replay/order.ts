@@ -1,30 +1,30 @@
 /**
- * Puts the steps of all recorded lives into one order: a step comes after the steps that sent what it received, and
+ * Puts the steps of all recorded incarnations into one order: a step comes after the steps that sent what it received, and
  * otherwise by time. Each device has its own clock, so their differences are estimated first.
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 
-/** The facts about a step that determine its place in the order. */
+/** The data of a step that determines its place in the order. */
 export interface StepPosition {
   /** In ms since 1970 on the replica's own machine. */
   readonly at: number;
-  /** The message that it received: from whom, and how many steps the sender had taken in its life; `null`: none. */
+  /** The message that it received: from whom, and how many steps the sender had taken in its incarnation; `null`: none. */
   readonly heard: { readonly from: ReplicaId; readonly steps: number } | null;
 }
 
 export interface MarkedLife {
   readonly member: ReplicaId;
   readonly epoch: number;
-  /** Whether its disk was not empty at its start. After a reload, the first life of an epoch is not in the file. */
+  /** Whether its disk was not empty at its start. After a reload, the first incarnation of an epoch is not in the file. */
   readonly isLater: boolean;
   /** Of its steps, in order. */
   readonly marks: readonly StepPosition[];
 }
 
 export interface StepInOrder {
-  /** The index of the life that takes its next step. */
+  /** The index of the incarnation that takes its next step. */
   readonly life: number;
-  /** In ms since 1970 on the clock of the first life's machine. Never decreases. */
+  /** In ms since 1970 on the clock of the first incarnation's machine. Never decreases. */
   readonly at: number;
 }
 
@@ -35,17 +35,17 @@ const tripMsMax = 1_500;
 /** Steps from which the clocks are estimated, about. Nothing else runs meanwhile. */
 const samplesMax = 200_000;
 
-/** @param lives the lives of each replica, oldest first */
+/** @param lives those of each replica, oldest first */
 export function* inCausalOrder(lives: readonly MarkedLife[]): Generator<StepInOrder> {
   const ahead = clocksOf(lives);
   const notBefore = epochStartsOf(lives, ahead);
   const next = lives.map(() => 0);
-  /** By replica: the indices of its lives that have steps left, the oldest last. */
+  /** By replica: the indices of its incarnations that have steps left, the oldest last. */
   const left = new Map<ReplicaId, number[]>(lives.map(({ member }) => [member, []]));
   for (const [life, { member, marks }] of lives.entries()) {
     if (marks.length > 0) left.get(member)?.unshift(life);
   }
-  /** By replica: how many steps it has taken in its present life. */
+  /** By replica: how many steps it has taken in its present incarnation. */
   const taken = new Map<ReplicaId, number>();
   /** When a step is due, even without its cause: the last steps before a crash may not be recorded. */
   const dueAt = ({ at, heard }: StepPosition): number =>
@@ -129,7 +129,7 @@ function quickestOf(lives: readonly MarkedLife[]) {
   const quickest = new Map<string, { epoch: number; from: ReplicaId; to: ReplicaId; ms: number }>();
   const steps = lives.reduce((sum, { marks }) => sum + marks.length, 0);
   const stride = Math.ceil(steps / samplesMax);
-  // By `epoch member`: its first life in that epoch, and its first later one.
+  // By `epoch member`: its first incarnation in that epoch, and its first later one.
   const firsts = new Map<string, MarkedLife>();
   const laters = new Map<string, MarkedLife>();
   for (const life of lives) {
@@ -144,12 +144,12 @@ function quickestOf(lives: readonly MarkedLife[]) {
         const { at, heard } = marks[i] as StepPosition;
         if (!heard || heard.from === to) continue;
         const { from } = heard;
-        // If it sent the message in a later life, this step was earlier, and the message only seems slower.
+        // If it sent the message in a later incarnation, this step was earlier, and the message only seems slower.
         const sent = senders.get(`${epoch} ${from}`)?.marks[heard.steps - 1];
         if (!sent) continue;
         const pair = `${epoch} ${from} ${to}`;
         const ms = at - sent.at;
-        // A step of a later life cannot have sent it if a round trip would then take less than no time.
+        // A step of a later incarnation cannot have sent it if a round trip would then take less than no time.
         if (isLater && ms + (quickest.get(`${epoch} ${to} ${from}`)?.ms ?? -Infinity) < 0) continue;
         if (ms < (quickest.get(pair)?.ms ?? Infinity)) quickest.set(pair, { epoch, from, to, ms });
       }

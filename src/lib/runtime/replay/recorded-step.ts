@@ -24,7 +24,7 @@ export interface RecordedStep {
 
 export interface StepPlace {
   readonly member: MemberId;
-  /** Which of its lives. */
+  /** Which of its incarnations. */
   readonly incarnation: number;
   /** From 1. */
   readonly number: number;

@@ -1,5 +1,5 @@
 /**
- * Plays a saved run again. New cores are stepped through every event of every recorded life. All their effects, with
+ * Plays a saved run again. New cores are stepped through every event of every recorded incarnation. All their effects, with
  * every write to the disk, must equal the recorded ones. Whatever is wrong in a recording counts only against the
  * member that it belongs to (T4).
  */
@@ -32,9 +32,12 @@ export type Done = (share: number, member: MemberId | null) => unknown;
 export interface ReplayOptions {
   /** Members whose recordings to skip. */
   readonly skipped?: readonly MemberId[];
-  /** The clock for the budgets of time. Without it there are none: the file has passed its trial (`trial.ts`). */
+  /**
+   * The clock for the budgets of time. Without it there are none: the file has already played under supervision
+   * (`trial.ts`).
+   */
   readonly now?: Now;
-  /** The sandbox for a life, by its number in the file, from 0. Without it, strangers' code does not run. */
+  /** The sandbox for an incarnation, by its number in the file, from 0. Without it, strangers' code does not run. */
   readonly sandboxFor?: ((life: number, member: MemberId) => Promise<Sandbox>) | undefined;
 }
 
@@ -90,7 +93,7 @@ class Reader {
   /** Packed bytes so far, and those of the present slice. */
   #read = 0;
   #sliceBytes = 0;
-  /** Where the next life would begin. */
+  /** Where the next incarnation would begin. */
   #place: LifePosition = { start: -1, lives: 0 };
 
   constructor(
@@ -131,7 +134,7 @@ class Reader {
       if (line.type === 'proof' && account.proofCharacters > proofCharactersMax) return;
       await this.#announce(life.member);
       await life.playLine(line);
-      // A stage also needs its summaries, so the trial makes some.
+      // A stage also needs its summaries, so the supervised replay makes some.
       if (this.#spent && life.steps % summaryEvery === 1) void life.summary;
     }
     this.#charge(this.#readTime() - beforeMs);

@@ -1,6 +1,6 @@
 /**
- * Lets a page show a run of strangers' code without running that code. A worker plays the run, and keeps every answer of
- * the sandbox on a tape. The page plays the same run, so it asks the same questions in the same order, and the tape
+ * Lets a page show a run of strangers' code without running that code. A worker plays the run, and writes every answer of
+ * the sandbox to a log. The page plays the same run, so it asks the same questions in the same order, and the log
  * answers them.
  */
 import {
@@ -16,11 +16,11 @@ type Entry =
   /** In the middle of a call, the file gave this text to its host. */
   | readonly [type: 'host', text: string];
 
-/** What the sandbox of one life has answered, in order. Plain data. */
+/** What the sandbox of one incarnation has answered, in order. Plain data. */
 export type Tape = Entry[];
 
 /**
- * `sandbox`, with all its answers added to `tape`.
+ * `sandbox`, with all its answers added to `log`.
  *
  * @param spend called with about the bytes of each entry; it throws if there is no more space
  */
@@ -70,7 +70,7 @@ export function taping(sandbox: Sandbox, tape: Tape, spend: (bytes: number) => v
 /** What an entry takes in the memory besides its text. */
 const entryBytes = 48;
 
-/** A sandbox that runs nothing, and answers from the start of `tape`. It throws at the end of the tape. */
+/** A sandbox that runs nothing, and answers from the start of `log`. It throws at the end of the log. */
 export function playing(tape: Readonly<Tape>): Sandbox {
   let place = 0;
   function next<T>(host?: FileHost): T {
@@ -82,7 +82,7 @@ export function playing(tape: Readonly<Tape>): Sandbox {
       try {
         host?.(entry[1]);
       } catch (error) {
-        // The tape has this failure next, as the sandbox reported it.
+        // The log has this failure next, as the sandbox reported it.
         if (!(error instanceof FileError)) throw error;
       }
     }

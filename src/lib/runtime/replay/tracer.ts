@@ -1,4 +1,4 @@
-/** Plays one recorded life step by step, and traces each step as its host did then. */
+/** Plays one recorded incarnation step by step, and traces each step as its host did then. */
 import * as v from 'valibot';
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -73,7 +73,7 @@ export class Tracer {
     return this.#life.device;
   }
 
-  /** Whether its disk has lost acknowledged writes before this life. */
+  /** Whether its disk has lost acknowledged writes before this incarnation. */
   get hasLostWrites(): boolean {
     return this.#life.head.hasLostWrites ?? false;
   }

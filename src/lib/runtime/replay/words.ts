@@ -1,4 +1,4 @@
-/** The result of a replay in words, for the command and for the page. */
+/** The report on a replay, as text, for the command and for the page. */
 import type { ClientMessage } from '#protocols/shared/contract/client.ts';
 import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
 import { shownMessage } from '#runtime/host/shown-message.ts';

@@ -23,7 +23,7 @@ export type ControlsEvent =
 
 interface TabControlsOptions {
   readonly tell: (news: ControlsEvent) => void;
-  /** Tells the other members the settings of this replica. */
+  /** Broadcasts the settings of this replica. */
   readonly declare: () => void;
 }
 
@@ -38,7 +38,7 @@ export class TabControls implements ReplicaControls {
   onWipe: (() => void) | null = null;
   readonly #session: RoomSession;
   readonly #options: TabControlsOptions;
-  /** The key of the note that keeps {@link device} through a reload. */
+  /** The storage key under which {@link device} survives a reload. */
   readonly #deviceNote: string;
   #device: DeviceSettings;
   /** The count of *Heal all* that this tab has obeyed last; `null` before its first room config. */

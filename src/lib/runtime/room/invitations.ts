@@ -49,7 +49,7 @@ export class Invitations {
     if (this.#heard.has(from)) this.#heard.set(from, null);
   }
 
-  /** To be called after each look at the attendance: a facilitator who is back ends all invitations. */
+  /** To be called after each tick of `FacilitatorPresence`: a facilitator who is back ends all invitations. */
   look(): void {
     if (this.#absence.goneMs === null) this.#heard.clear();
   }

@@ -11,7 +11,7 @@ import { RoomSession } from './session.ts';
 import type { SessionOptions } from './session-options.ts';
 import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
 
-/** A link that the door forbids stays for this long, in ms, so that the order itself can pass over it first. */
+/** A link that the door forbids stays for this long, in ms, so that the policy itself can pass over it first. */
 export const lastWordMs = 1_000;
 
 const refusals: Readonly<Record<Exclude<Admission, 'admitted'>, CloseReason>> = {
@@ -81,7 +81,7 @@ export function openMember(given: MemberOptions): Member {
       if (why !== null) mesh.drop(id, why);
     }, lastWordMs);
   };
-  // An order may come during a handshake.
+  // A policy may come during a handshake.
   mesh.onLink(({ peer, state }) => {
     if (state === 'up') dropLater(peer);
   });

@@ -47,7 +47,7 @@ export class MembershipExchange {
   readonly #claims = new Map<MemberId, SeatsClaim>();
   /** `null` unless the protocol can change its members. */
   #epoch: Epoch | null = null;
-  /** The configuration that this tab has kept and told, by {@link keyOf}. */
+  /** The configuration that this tab has stored and broadcast, by {@link keyOf}. */
   #settled = '';
   #hasChanged = false;
   #hasSat = false;
@@ -85,7 +85,7 @@ export class MembershipExchange {
     this.#settle();
   }
 
-  /** What latecomers must hear. */
+  /** The messages that a latecomer needs. */
   known(): readonly SeatsClaim[] {
     const { self, isFacilitator } = this.#options;
     const speaks = this.#hasSat || isFacilitator(self);

@@ -1,4 +1,6 @@
-/** The configuration of the running cluster, as far as this tab knows: the epoch's roster, until a newer log changes it. */
+/**
+ * The configuration of the running cluster, as far as this tab knows: the epoch's roster, until a newer log changes it.
+ */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';

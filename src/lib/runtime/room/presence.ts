@@ -1,4 +1,4 @@
-/** Keeps the list of members up to date: tells the others about this member, and notes what they say of themselves. */
+/** Keeps the list of members up to date: announces this member, and records what they say of themselves. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
@@ -63,7 +63,7 @@ export class PresenceTracker {
     this.introduce();
   }
 
-  /** Tells everybody this tab's links, and whether it wants a seat. */
+  /** Broadcasts this tab's links, and whether it wants a seat. */
   introduce(): void {
     const { clock, router } = this.#options;
     if (this.#pending) clock.clear(this.#pending.timer);
@@ -110,7 +110,7 @@ export class PresenceTracker {
     router.send(peer, this.#introduction(), ...greeting());
   }
 
-  /** Tells everybody what this device can do, and what it measured. */
+  /** Broadcasts what this device can do, and what it measured. */
   reportDevice(device: DeviceReport): void {
     const { seat, router } = this.#options;
     router.broadcast(device);

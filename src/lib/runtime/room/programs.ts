@@ -10,8 +10,8 @@ import { continues } from './epoch/genesis.ts';
 import type { RoomSession } from './session.ts';
 
 /**
- * Starts `program` now, with the client of `session`. It follows the device's clock, *Pause* and *Freeze*, and survives a
- * crash of the replica and a new epoch. The caller must end it before the member leaves the room.
+ * Starts `program` now, with the client of `session`. It follows the device's clock, *Pause* and *Freeze*, and survives
+ * a crash of the replica and a new epoch. The caller must end it before the member leaves the room.
  */
 export function runProgram<Input, Output>(
   session: RoomSession,

@@ -1,21 +1,21 @@
 /**
- * The one way to ask another tab and to wait for its answer. Any tab may be gone, slow or hostile, so each question
- * has a limit, and takes one answer. The guard refuses answers to no question before they are unpacked (guard/table.ts).
+ * The one way to ask another tab and to wait for its answer. Any tab may be gone, slow or hostile, so each request
+ * has a limit, and takes one answer. The guard refuses answers to no request before they are unpacked (guard/table.ts).
  */
 import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
 
-/** Give at least one of `waitMs`, `until` and `signal`. The first that is reached ends the question. */
+/** Give at least one of `waitMs`, `until` and `signal`. The first that is reached ends the request. */
 export interface TabQuestion<Answer> {
-  /** Sends the question. */
+  /** Sends the request. */
   readonly send: () => void;
-  /** Whether an answer belongs to this question, and not to an earlier one. Absent: each does. */
+  /** Whether an answer belongs to this request, and not to an earlier one. Absent: each does. */
   readonly accepts?: (answer: Answer) => boolean;
   /** How long to wait for this answer, in ms. */
   readonly waitMs?: number;
-  /** The end of the time that a series of questions may take together, on the clock. After it, nothing is sent. */
+  /** The end of the time that a series of requests may take together, on the clock. After it, nothing is sent. */
   readonly until?: number;
   readonly signal?: AbortSignal | undefined;
-  /** Sends the question again this often, in ms. Absent: once. */
+  /** Sends the request again this often, in ms. Absent: once. */
   readonly repeatMs?: number;
 }
 
@@ -26,7 +26,7 @@ interface OpenQuestion<Key, Answer> extends TabQuestion<Answer> {
   repeatTimer: TimerHandle | null;
 }
 
-/** The open questions of one kind. A key says who or what is asked for: a member, or a digest. */
+/** The pending requests of one kind. A key says who or what is asked for: a member, or a digest. */
 export class OpenQuestions<Key, Answer> {
   readonly #clock: Clock;
   readonly #open = new Set<OpenQuestion<Key, Answer>>();
@@ -61,7 +61,7 @@ export class OpenQuestions<Key, Answer> {
     });
   }
 
-  /** Ends the open questions under `key` that accept `answer`. Without one, it does nothing. */
+  /** Ends the pending requests under `key` that accept `answer`. Without one, it does nothing. */
   answer(key: Key, answer: Answer): void {
     for (const open of this.#open) {
       if (open.key === key && (open.accepts?.(answer) ?? true)) open.end(answer);
@@ -73,7 +73,7 @@ export class OpenQuestions<Key, Answer> {
     return [...this.#open].some((open) => open.key === key);
   }
 
-  /** Gives each open question its whole `waitMs` again, but no time after its `until`. */
+  /** Gives each pending request its whole `waitMs` again, but no time after its `until`. */
   prolong(): void {
     for (const open of this.#open) this.#startLimit(open);
   }

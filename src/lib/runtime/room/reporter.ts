@@ -1,5 +1,5 @@
 /**
- * Tells the screens the state of this tab's machine, and watchers its store. Both are repeated, and not only sent at a
+ * Reports this tab's machine to the screens, and its store to watchers. Both are repeated, and not only sent at a
  * change: a screen may have been away, cut off or not there yet.
  */
 import { limits } from '#protocols/shared/contract/limits.ts';
@@ -24,13 +24,13 @@ export class Reporter {
   #storeDueAt = 0;
   #faults: RoomMessage | null = null;
 
-  /** @param emit tells this tab's own screen */
+  /** @param emit notifies this tab's own screen */
   constructor(session: RoomSession, emit: (news: SessionEvent) => void) {
     this.#session = session;
     this.#emit = emit;
   }
 
-  /** Tells everybody the faults of this tab's links, unless they are secret. */
+  /** Broadcasts the faults of this tab's links, unless they are secret. */
   declareFaults(): void {
     const { run, mesh, isSecret, router } = this.#session;
     if (!run || isSecret) return;
@@ -39,7 +39,7 @@ export class Reporter {
     router.broadcast(this.#faults);
   }
 
-  /** What latecomers must hear. */
+  /** The messages that a latecomer needs. */
   known(): readonly RoomMessage[] {
     return this.#faults ? [this.#faults] : [];
   }

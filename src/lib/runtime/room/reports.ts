@@ -21,14 +21,15 @@ import { startOf, textCharactersMax } from './moderation/writers.ts';
 export const reportMs = 1_000;
 
 /**
- * Twice as long with many members, since everybody tells everybody. The trace of a running replica comes in between.
+ * Twice as long with many members, since everybody reports to everybody. The trace of a running replica comes in
+ * between.
  */
 export const reportPauseMs = (members: number): number =>
   (members <= limits.smallRoomMax ? 1 : 2) * reportMs;
 
 /** An unchanged report is repeated after this long, in ms, for screens that have missed it. */
 const repeatMs = 3 * reportMs;
-/** Lags that differ by less than this, in ms, are no news. */
+/** Lags that differ by less than this, in ms, count as unchanged. */
 const lagStepMs = 250;
 
 /**
@@ -85,7 +86,10 @@ export function declaredFaults({ membership }: EpochRun, mesh: FaultyMesh): read
   return membership.members.map((peer) => mesh.faultOf(peer)).filter(isFaulty);
 }
 
-/** The first entries, for members without a copy. Long texts are shortened. The page may know a writer of an earlier epoch. */
+/**
+ * The first entries, for members without a copy. Long texts are shortened. The page may know a writer of an earlier
+ * epoch.
+ */
 export function storeReport(
   run: EpochRun,
   { entries, writers, parts, total }: Extract<FromReplica, { type: 'store' }>,

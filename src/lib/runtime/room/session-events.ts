@@ -1,4 +1,4 @@
-/** What a session tells its listeners. */
+/** The events that a session emits. */
 import type { MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Evidence } from '#protocols/shared/kit/evidence/evidence.ts';
 import type { LinkFault } from '#runtime/controls/link-fault.ts';
@@ -14,7 +14,9 @@ import type { Declaration, LookBackOrder, MachineReport } from './messages.ts';
 
 /** Events of a session, for screens and tests. */
 export type SessionEvent =
-  /** Something has changed that listeners read again as a whole: members, links, room config, phase, machine or device. */
+  /**
+   * Something has changed that listeners read again as a whole: members, links, room config, phase, machine or device.
+   */
   | { readonly type: 'changed' }
   | ({ readonly type: 'roomConfig' } & Adopted)
   | { readonly type: 'steps'; readonly from: ReplicaId; readonly batch: TraceBatch<unknown> }

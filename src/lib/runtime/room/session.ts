@@ -209,7 +209,7 @@ export class RoomSession {
     return this.facilitators.includes(this.id);
   }
 
-  /** The order that signed {@link roomConfig}; `null` before the first. */
+  /** The policy that signs {@link roomConfig}; `null` before the first. */
   get order(): SignedOrder | null {
     return this.configStore.newest?.order ?? null;
   }
@@ -222,13 +222,13 @@ export class RoomSession {
     return this.configStore.newest?.roomConfig ?? null;
   }
 
-  /** The facilitator who conducts lessons; `null` if there are none, or if that deputy was withdrawn. */
+  /** The facilitator who presents lessons; `null` if there are none, or if that deputy was withdrawn. */
   get conductor(): MemberId | null {
     const conductor = this.roomConfig?.conductor;
     return conductor && this.facilitators.includes(conductor) ? conductor : null;
   }
 
-  /** Whether the order puts `member` into the hall. A bot is where the person of its tab is. */
+  /** Whether the policy puts `member` into the hall. A bot is where the person of its tab is. */
   isInHall(member: MemberId): boolean {
     return isInHall(
       this.order,
@@ -241,8 +241,8 @@ export class RoomSession {
   }
 
   /**
-   * While the roles of a lesson are secret, this tab tells nobody what its person does to the replica: no crash, no
-   * fault, no lie, and no evidence against others. Afterwards it tells all of that.
+   * While the roles of a lesson are secret, this tab does not report what its person does to the replica: no crash, no
+   * fault, no lie, and no evidence against others. Afterwards it broadcasts all of that.
    */
   setSecret(isSecret: boolean): void {
     if (isSecret === this.#isSecret) return;
@@ -252,7 +252,7 @@ export class RoomSession {
     for (const message of this.forensics.known()) this.router.broadcast(message);
   }
 
-  /** Calls `listener` with all news. Returns a function that stops this. */
+  /** Calls `listener` with every event. Returns a function that stops this. */
   listen(listener: (news: SessionEvent) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);

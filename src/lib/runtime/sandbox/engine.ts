@@ -1,7 +1,7 @@
 /**
  * One instance of QuickJS with its own memory, called through its C interface. The package's JavaScript is not used: it
  * starts an instance only asynchronously, gives it the clock, and keeps state outside the memory. Here the memory is the
- * whole state, so a copy of it starts a life in microseconds, whatever the life before has done.
+ * whole state, so a copy of it starts a file in microseconds, whatever the file before has done.
  */
 import { fuelExport } from './fuel.ts';
 

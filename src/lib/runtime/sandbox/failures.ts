@@ -1,4 +1,4 @@
-/** Says in plain words why a call ended. */
+/** The sentences that explain why a call ended. */
 import { MemoryFull, memoryMiB, Thrown } from './engine.ts';
 
 export const endless = 'This code does not end, or it does far too much work for one call.';

@@ -1,5 +1,5 @@
 /**
- * Makes a file note its lines while it runs. A file is always run in this form, so it behaves the same whether or not
+ * Makes a file record its lines while it runs. A file is always run in this form, so it behaves the same whether or not
  * somebody asks for the lines, and every failure has its line.
  */
 import type { AnyNode } from 'acorn';

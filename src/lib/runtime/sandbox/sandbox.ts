@@ -16,13 +16,13 @@ import { parseFile } from './parse.ts';
 import { prelude, wrapped } from './prelude.ts';
 
 /**
- * A unit is about one instruction of QuickJS. A life starts with `max`, and each call adds `perCall` up to that. So one
- * call may do much, but not every call. The host's work for a text from inside costs `perHostCall`.
+ * A unit is about one instruction of QuickJS. An instance starts with `max`, and each call adds `perCall` up to that.
+ * So one call may do much, but not every call. The host's work for a text from inside costs `perHostCall`.
  */
 const fuel = { max: 50_000_000, perCall: 2_000_000, perHostCall: 300 } as const;
 /** All texts that leave the sandbox in one call. After a restart, a Raft commits its whole log in one. */
 const outputCharactersMax = 16 * 2 ** 20;
-/** Engines that wait for their next life. Each keeps its memory. */
+/** Engines that wait for their next file. Each keeps its memory. */
 const idleMax = 16;
 
 /** A file that is compiled and has not run. */
@@ -98,7 +98,7 @@ class Life implements FileLife {
 class QuickJsSandbox implements Sandbox {
   readonly #module: WebAssembly.Module;
   readonly #empty: EngineImage;
-  /** A life that nobody closes is collected with its engine, so it leaks nothing. */
+  /** An instance that nobody closes is collected with its engine, so it leaks nothing. */
   readonly #idle: Engine[] = [];
 
   constructor(module: WebAssembly.Module) {

@@ -16,7 +16,7 @@ export class SimulatedLoad {
   readonly #begun: Ticks;
   /** Index in the clients' history where this load began. */
   readonly #first: number;
-  /** The highest commit index at each look. */
+  /** The highest commit index at each check. */
   readonly #heights: { readonly at: Ticks; readonly height: number }[] = [];
 
   constructor(simulation: Simulation, every: Ticks) {

@@ -151,7 +151,7 @@ export class SimulatedMachine {
     storage.started();
   }
 
-  /** The disk as the life of `replica` sees it. */
+  /** The disk as the incarnation of `replica` sees it. */
   #storageOf(replica: Life['replica']): FaultyStorage {
     const { disk, queue, summarize } = this.#context;
     const after = (ticks: Ticks, run: () => void): void =>
@@ -239,7 +239,7 @@ export class SimulatedMachine {
     return this.#life ? this.#life.storage.unstored : this.#lostAtCrash;
   }
 
-  /** What its replica was told is on the disk. Until a crash, a lying disk breaks no rule. */
+  /** The state that the disk has acknowledged to its replica. Until a crash, a lying disk breaks no rule. */
   get claimedRecords(): DurableState {
     const { records } = this.#context.disk;
     return this.#life?.storage.claimed(records) ?? records;

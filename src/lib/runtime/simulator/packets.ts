@@ -10,14 +10,14 @@ export type Packet =
   /** Replies to one client. A later client in its place must not receive them. */
   | { readonly type: 'replies'; readonly to: string; readonly replies: readonly ClientReply[] };
 
-/** A packet on its way. It never changes: another object with the same `id` replaces it. */
+/** A packet in transit. It never changes: another object with the same `id` replaces it. */
 export interface Transit {
   readonly id: number;
   readonly from: number;
   readonly to: number;
   readonly packet: Packet;
   readonly sentAt: Ticks;
-  /** How long its way takes, and when it ends unless the packet has to wait. */
+  /** Its delay, and when it arrives unless it has to wait. */
   readonly ticks: Ticks;
   readonly dueAt: Ticks;
   readonly isHeld: boolean;

@@ -204,7 +204,7 @@ function tacticsFor(harness: AnyHarness, told: SeedOptions): readonly Tactic[] {
   return mode === 'busy' ? [] : drawTactics(seed, run);
 }
 
-/** Removes faults and orders that the protocol does not support. */
+/** Removes faults and operations that the protocol does not support. */
 function swarmFor(
   { protocol: { operations, instances }, timing }: AnyHarness,
   { seed, nodes, mode, clients, outsiders, switches = [] }: SeedOptions,

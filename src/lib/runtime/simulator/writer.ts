@@ -21,7 +21,7 @@ const menu = [
   { key: 'fruit', values: ['pear', 'mango', 'apple', 'melon', 'fig', 'kiwi', 'peach', 'lime'] },
 ] as const;
 
-/** How often the writer looks whether its pause is over. */
+/** How often the writer checks whether its pause is over. */
 const lookTicks = 250;
 
 export class SteadyWriter {

@@ -7,7 +7,7 @@ import type { MemberPlatform, WorkerHandle } from '#runtime/platform/platform.ts
 
 export type TimerHandle = number;
 
-/** The slack of a regular check, in ms. A tab wakes this often anyway, to measure its pace. */
+/** The slack of a regular check, in ms. A tab wakes this often anyway, to measure its lag. */
 export const checkSlackMs = 250;
 
 export interface Clock {

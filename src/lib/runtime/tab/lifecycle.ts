@@ -6,7 +6,7 @@
  * |---|---|---|
  * | `visible` | the tab is in front | stay open |
  * | `hidden` | another tab or program is in front; the page's timers are slowed, its workers are not | stay open |
- * | `frozen` | the browser has stopped the tab | stay open; everybody was told that it sleeps |
+ * | `frozen` | the browser has stopped the tab | stay open; it has broadcast that it sleeps |
  * | `away` | the person left the page; the browser may keep it for a return | have said goodbye |
  *
  * Messages sent during a sleep are as stale as after a crash. So replicas learn how long they slept, and a page that
@@ -32,7 +32,7 @@ export interface TabState {
 }
 
 export type TabOrder =
-  /** Tells everybody the new state of this tab at once. */
+  /** Broadcasts the new state of this tab at once. */
   | 'tell'
   /** Closes all links with a goodbye, because the page may never run again. */
   | 'goodbye'

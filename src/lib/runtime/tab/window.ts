@@ -1,7 +1,7 @@
 /**
  * Flow control between the page and a worker, by sender. The browser's queue of a worker has no limit and no fairness:
  * a flood would fill the memory, and everybody else's messages would wait behind it. So the page posts only a window of
- * each sender's bytes, and the worker says when it has read them. The rest waits at the page (room/guard/guard.ts).
+ * each sender's bytes, and the worker confirms when it has read them. The rest waits at the page (room/guard/guard.ts).
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { plainBytesOf } from '#runtime/host/packing.ts';

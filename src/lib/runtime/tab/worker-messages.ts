@@ -99,7 +99,7 @@ export type ToReplica =
   | { readonly type: 'behave'; readonly behaviours: readonly Behaviour[] }
   /** Asks for a {@link Testimony}: about one slot, or `null`: everything. */
   | { readonly type: 'testify'; readonly slot: SlotDigest | null }
-  /** Asks for a batch of trace now, because screens that were cut off may hear this replica again. */
+  /** Asks for a batch of trace now, because screens that were cut off may reach this replica again. */
   | { readonly type: 'traceWanted' }
   /** The last batch has been given to the links; the next may come. */
   | { readonly type: 'traceTaken' };
@@ -163,13 +163,16 @@ export type FromReplica =
   | { readonly type: 'lies'; readonly lies: readonly LieShown[]; readonly total: number }
   /** In a frozen room, at each change; `null` when the freeze has ended. */
   | { readonly type: 'waiting'; readonly waiting: WaitingInput | null }
-  /** What a lying disk keeps in memory, at each change. The first comes before any message that relies on a kept write. */
+  /**
+   * What a lying disk keeps in memory, at each change. The first comes before any message that relies on a cached
+   * write.
+   */
   | { readonly type: 'unstored'; readonly unstored: Unstored | null }
   /** The disk was read and the core started. */
   | { readonly type: 'booted' }
   /** Answers each `behave`, once its lies are in force or have failed to load. */
   | { readonly type: 'behaved' }
-  /** The code of the lies that were ordered last did not load, so the replica tells none of them. */
+  /** The code of the lies that were requested last did not load, so the replica tells none of them. */
   | { readonly type: 'liesMissing' }
   /** The replica stopped. `damaged`: its disk can never be used again. `line`: of the file that has failed. */
   | {
@@ -178,7 +181,7 @@ export type FromReplica =
       readonly damaged: boolean;
       readonly line?: number;
     }
-  /** A worker that has a sandbox says this several times a second. */
+  /** A worker that has a sandbox sends this several times a second. */
   | { readonly type: 'alive' }
   /** What its file has printed since the last such message: at most the newest {@link printsKeptMax} lines. */
   | { readonly type: 'prints'; readonly lines: readonly string[] }
@@ -242,7 +245,7 @@ export type ToClient =
   /** The direct connection to the tab's own replica; `null` if it does not run. */
   | { readonly type: 'replica'; readonly port: MessagePort | null }
   | { readonly type: 'submit'; readonly id: number; readonly command: Command }
-  /** News of the tab's own replica. */
+  /** The tab's own replica was paused, or has woken. */
   | { readonly type: 'replicaPaused' | 'replicaWoke' }
   /** In a frozen room, the client sends commands again only at `retry`. */
   | { readonly type: 'freeze' | 'unfreeze' | 'retry' }

@@ -1,5 +1,5 @@
 /**
- * A tab loads parts of its code only when it needs them. They may be gone by then: after an upgrade, or without a
+ * A tab loads chunks of its code only when it needs them. They may be gone by then: after an upgrade, or without a
  * network. Every such failure is reported here, for one note on the screen.
  */
 
@@ -9,7 +9,7 @@ export function reportMissingPart(): void {
   reports.dispatchEvent(new Event('missing'));
 }
 
-/** Calls `listener` for each part that does not load, in the page or in a worker. Returns a function that stops this. */
+/** Calls `listener` for each chunk that does not load, in the page or in a worker. Returns a function that stops this. */
 export function onMissingPart(listener: () => void): () => void {
   const listening = new AbortController();
   reports.addEventListener('missing', listener, { signal: listening.signal });
@@ -18,7 +18,7 @@ export function onMissingPart(listener: () => void): () => void {
   return () => listening.abort();
 }
 
-/** The message of an error for a part that is fetched, not imported. */
+/** The message of an error for a chunk that is fetched, not imported. */
 export const notLoaded = 'A part of Synod did not load. Reload.';
 
 /** Whether an error's message is that, or that of a failed `import()` in Chromium, Firefox or Safari, which has no type. */

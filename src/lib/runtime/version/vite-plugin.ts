@@ -5,7 +5,7 @@
 import { posix } from 'node:path';
 import type { Plugin, Rolldown } from 'vite';
 
-/** A lazy import of one of these modules begins such a part. What the rest imports statically stays in the copy. */
+/** A lazy import of one of these modules is an on-demand entry. What the rest imports statically stays in the copy. */
 const onDemand =
   /\/src\/(routes\/code|lib\/(runtime\/sandbox|features\/own-code))\/|\/watched-sandbox\.ts$/;
 
@@ -36,7 +36,7 @@ export function onDemandPlugins(): { page: Plugin; worker: Plugin } {
     }
   }
 
-  /** The files that `chunk` may load, except for the beginnings of those parts. `assets` are found by their names. */
+  /** The files that `chunk` may load, except for the on-demand entries. `assets` are found by their names. */
   function neededBy(chunk: Chunk, assets: readonly string[]): string[] {
     const lazy = chunk.later.filter((path) => !chunks.get(path)?.beginsPart);
     const named = assets.filter((path) => chunk.code.includes(posix.basename(path)));

@@ -95,7 +95,7 @@ async function voteByScripts(scripts: readonly ScriptedGuest[], text: string): P
   );
 }
 
-/** Everybody votes at once. Compares the conductor's tally with what was cast, answer by answer. */
+/** Everybody votes at once. Compares the presenter's tally with what was cast, answer by answer. */
 async function vote({ wall, pages }: Lecture, { scripts, phones }: Audience, text: string) {
   const startedAt = performance.now();
   const [first = ''] = answers;

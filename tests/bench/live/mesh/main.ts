@@ -29,7 +29,7 @@ interface Formed {
   readonly time: ProcessorTime;
 }
 
-/** Only simple-peer; only the mesh of our rooms; and whole rooms with seats, disks, room config and messages. */
+/** Only simple-peer; only the mesh of our rooms; and whole rooms with seats, disks, a config and messages. */
 const names = ['bare', 'ours', 'rooms'] as const;
 type Name = (typeof names)[number];
 

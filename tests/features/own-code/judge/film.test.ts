@@ -1,4 +1,4 @@
-/** A run becomes a film, also with another file than the one that it was found for. */
+/** A run becomes a trace, also with another file than the one that it was found for. */
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import { filmFile } from '#features/own-code/judge/judge.ts';
@@ -108,7 +108,7 @@ test('a link cannot blame a right file with steps that make no sense', () => {
   expect(filmFile(sandbox, right, run)).toMatchObject({ failure: null, skipped: 3, steps: [] });
 });
 
-test('an error ends the film with its line, after the prints before it', () => {
+test('an error ends the trace with its line, after the prints before it', () => {
   const source = changed(right, [['state.currentTerm += 1;', "console.log('here'); null.x;"]]);
   const { failure, steps } = filmFile(sandbox, source, runOf(...election));
   expect(failure).toMatchObject({

@@ -26,7 +26,7 @@ test('a sleeper still believes while the next holder does, and the overlap is sh
   expect(overlapsOf([15_000, 2_900], [[3_000, 0]])).toEqual([]);
 });
 
-test('guests who keep changing their word cannot make the board grow', () => {
+test('guests who keep changing their claim cannot make the board grow', () => {
   const beliefs = new Beliefs();
   for (let now = 0; now < 2_000; now++) beliefs.hear(r(now % 20), now % 40 < 20, now);
   const lengths = beliefs.at(2_000).map(({ spans }) => spans.length);

@@ -1,4 +1,4 @@
-/** An own agenda: its items in the conductor, its links and files, and what the editor and the handout say. */
+/** A custom agenda: its items in the lesson runner, its links and files, and what the editor and the handout say. */
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { linkLetters } from '#runtime/budget/packed.ts';
@@ -80,7 +80,7 @@ async function conducted(item: AgendaItem) {
 }
 
 describe('items without a cluster', () => {
-  test('an own question is counted and scored, and guests learn its answer only at its end', async () => {
+  test('a custom question is counted and scored, and guests learn its answer only at its end', async () => {
     const { conductor, ballots } = await conducted(question);
     const { turn, text } = present(viewOf(conductor.run).question);
     expect(text).toBe(braces);

@@ -159,7 +159,7 @@ describe('reports', () => {
     expect(v.is(workshopSchema, workshop)).toBe(true);
   });
 
-  // The conductor waits until all its patience is over.
+  // The runner waits for all its timeouts.
   if (isFullSize) {
     test('[T5] a player that denies its act and its effect only delays the result', async () => {
       const played = await withLiar(whoTakesOver, 0, (report) => ({
@@ -234,7 +234,7 @@ describe.each([findTheLiar, deadOrSlow])('the secret roles of “$title”', (le
   });
 });
 
-describe('envelopes', () => {
+describe('the cipher', () => {
   const all = [
     createIdentity(browserThread),
     createIdentity(browserThread),
@@ -268,7 +268,7 @@ describe('envelopes', () => {
     expect(bens.openBallots(ana.id, sealed)).toBeNull();
   });
 
-  test('[T6] only the conductor opens a sealed report, and all have one length', async () => {
+  test('[T6] only the presenter opens a sealed report, and all have one length', async () => {
     const played = await SimulatedLesson.open(findTheLiar, 1);
     playTo(played, ({ phase }) => phase === 'result');
     const reports = played.participants.map(({ report }) => report);

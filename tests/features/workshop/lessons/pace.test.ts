@@ -1,4 +1,4 @@
-/** A lecturer's presses against the real conductor: what a second press, a late one and *Back* can do. */
+/** A lecturer's presses against the real lesson runner: what a second press, a late one and *Back* can do. */
 import { describe, expect, test } from 'vitest';
 import { Ballots } from '#features/workshop/lessons/votes/ballots.ts';
 import type { StepCommand } from '#features/workshop/lessons/commands.ts';
@@ -40,7 +40,7 @@ describe('a press', () => {
     expect(refusals).not.toContain(null);
   });
 
-  test('ends a result that has stood', () => {
+  test('ends a result that was shown long enough', () => {
     expect(press('next', { run: inPhase('result'), stoodMs: settleMs })).toBeNull();
   });
 

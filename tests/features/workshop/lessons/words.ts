@@ -1,4 +1,4 @@
-/** The words of a lesson come from its data, so that a lesson can be reworded without its tests. */
+/** The texts of a lesson come from its data, so that a lesson can be reworded without its tests. */
 import type { Lesson, LessonQuestion } from '#features/workshop/lessons/lesson.ts';
 import { present } from '../../../setup/present.ts';
 

@@ -1,4 +1,4 @@
-/** Guests beyond the usual cast: with any name, with patience, or with only a socket. */
+/** Guests beyond the usual people: with any name, with patience, or with only a socket. */
 import * as v from 'valibot';
 import { toTabSchema, type ToTab } from '#signaling/rules/messages.ts';
 import type { Identity } from '../../../signaling/identity.ts';

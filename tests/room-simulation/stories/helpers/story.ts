@@ -7,7 +7,7 @@ import { Ledger } from '../../fuzzer/ledger.ts';
 import { Recovery } from '../../fuzzer/recovery.ts';
 import type { Person } from '../../person.ts';
 
-/** Time for news to reach every screen, also if an election or a view change comes first. */
+/** Time for a change to reach every screen, also if an election or a view change comes first. */
 export const screensMsMax = 15_000;
 
 /** So many people with ordinary devices. */

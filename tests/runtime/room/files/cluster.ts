@@ -1,4 +1,4 @@
-/** A cluster of files as a room runs them, on a bad network with crashes. It records each life as a tab does. */
+/** A cluster of files as a room runs them, on a bad network with crashes. It records each incarnation as a tab does. */
 import { clientId, type ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Effect, Event, Json } from '#protocols/shared/contract/replica.ts';
 import type { CompiledFile, Sandbox } from '#protocols/shared/contract/sandbox.ts';
@@ -45,7 +45,7 @@ const tickMs = 10;
 
 export class FileCluster {
   readonly voters: readonly ReplicaId[];
-  /** All lives, in the order of their starts. */
+  /** All incarnations, in the order of their starts. */
   readonly lives: RecordedLife[] = [];
   readonly #plan: ClusterPlan;
   readonly #random: Random;
@@ -64,7 +64,7 @@ export class FileCluster {
     for (const place of plan.sources.keys()) this.#start(place);
   }
 
-  /** What the lives at these places have reported. */
+  /** What the incarnations at these places have reported. */
   breachesAt(...places: readonly number[]): readonly Breach[] {
     return this.lives.flatMap(
       ({ place, core }) => (places.includes(place) && core.state.breach) || [],

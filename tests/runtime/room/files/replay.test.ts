@@ -62,7 +62,7 @@ test('without permission no file runs, and the result says that there are files'
   expect(words.lives[0]?.result).toContain('has not run yet');
 });
 
-test('each life plays with its own source, also one whose file has failed', async () => {
+test('each incarnation plays with its own source, also one whose file has failed', async () => {
   expect((await tried('run')).words.state).toBe('equal');
   const swapped = await fileWith((head) => ({ ...head, source: sampleSource }));
   expect((await tried('run', swapped)).words.state).toBe('different');

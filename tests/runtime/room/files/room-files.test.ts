@@ -1,4 +1,4 @@
-/** Which file a seat runs, and what it tells the others. */
+/** Which file a seat runs, and what it reports to the others. */
 import { beforeEach, expect, test } from 'vitest';
 import type { Json } from '#protocols/shared/contract/replica.ts';
 import { sourceCharactersMax } from '#protocols/shared/contract/sandbox.ts';
@@ -61,7 +61,7 @@ test('only rooms know the protocol of files', () => {
   expect(protocolNames).toEqual(roomProtocolNames.filter(isBuiltIn));
 });
 
-test('a seat runs its draft, and tells its stages but not its text', async () => {
+test('a seat runs its draft, and reports its stages but not its text', async () => {
   expect(await files.sourceIn('first')).toBe('mine');
   expect(said).toEqual([{ type: 'fileClaim', runs: 'draft', passed: [1, 2] }]);
 });

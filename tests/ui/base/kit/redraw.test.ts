@@ -31,13 +31,13 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-test('without news it rests, and news ends the rest', () => {
+test('without changes it is idle, until the next change', () => {
   expect(drawn()).toBe(2);
   redraw.soon();
   expect(drawn()).toBe(1 + 8);
 });
 
-test('it does not rest while the picture changes with time, as when a seat falls silent', () => {
+test('it is not idle while the picture changes with time, as when a seat falls silent', () => {
   changesWithTime = true;
   expect(drawn()).toBe(8);
 });

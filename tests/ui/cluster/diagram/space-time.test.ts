@@ -1,4 +1,4 @@
-/** The space–time diagram of simulated replicas, as a screen hears of them. */
+/** The space–time diagram of simulated replicas, from the traces that a screen receives. */
 import { describe, expect, test } from 'vitest';
 import { raft } from '#protocols/raft/protocol.ts';
 import { CausalOrder } from '#ui/cluster/model/story/causal-order.ts';
@@ -39,7 +39,7 @@ class Drawn {
     return event ? this.room.timeOf({ from: seat, event }) : NaN;
   }
 
-  /** Received messages with their sending in sight. */
+  /** Received messages whose sending step is drawn. */
   get arrows(): readonly (readonly [ChartPoint, ChartPoint])[] {
     return this.chart.points.flatMap((point) =>
       point.cause ? [[point.cause, point] as const] : [],
@@ -48,7 +48,7 @@ class Drawn {
 }
 
 describe('the arrows', () => {
-  test('do not begin at a lost message when the traces leave out the true sending', () => {
+  test('do not begin at a lost message when the traces leave out the true sending step', () => {
     const drawn = new Drawn(7);
     drawn.runUntil(8_000);
     const flights = drawn.arrows.map(([from, to]) => drawn.timeOf(to) - drawn.timeOf(from));

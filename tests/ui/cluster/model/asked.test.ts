@@ -92,7 +92,7 @@ describe('a newcomer', () => {
     );
   });
 
-  test('votes by this tab’s log, if this tab’s replica was cut off and missed the news', () => {
+  test('votes by this tab’s log, if this tab’s replica was cut off and missed the note', () => {
     hear(ana, [learns], { operation: admitZoe });
     const configuration = { voters: [ana, ben, eva, zoe], votersOld: [], learners: [] };
     const log = [{ ...entryOf(4, 1), kind: 'config' }] as const;
@@ -102,7 +102,7 @@ describe('a newcomer', () => {
     expect(hear(ana, [], { configuration, log, commitIndex: 4 })).toBe('A, B, E and Z vote now');
   });
 
-  test('is told of to a person who asked again meanwhile', () => {
+  test('is reported to a person who asked again meanwhile', () => {
     hear(ana, [learns], { operation: admitZoe });
     const refused = { operation: 'changeMembership', reason: 'change-under-way' } as const;
     expect(hear(ana, [{ note: 'operationRefused', ...refused }], { operation: admitZoe })).toBe(

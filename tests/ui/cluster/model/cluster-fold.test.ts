@@ -47,7 +47,7 @@ beforeEach(() => {
   fold = new ClusterFold(setting, { eventWriter: new EventWriter(new EventBook(), name), asked });
 });
 
-describe('news that only confirm the picture', () => {
+describe('updates that only confirm the picture', () => {
   test('are heartbeats and the usual reports', () => {
     fold.addCut(cutOf(ana, batchOf()), 0);
     expect(fold.isRepeated(steps(sends(false)))).toBe(true);

@@ -1,4 +1,4 @@
-/** The event list tells what several replicas do only once, and under load only a few decisions. */
+/** The event list shows what several replicas do only once, and under load only a few decisions. */
 import { expect, test } from 'vitest';
 import type { HotStuffNote } from '#protocols/hotstuff/events.ts';
 import type { PbftNote } from '#protocols/pbft/events.ts';
@@ -25,7 +25,7 @@ function listOf<N>(protocol: ProtocolName) {
   };
 }
 
-test('PBFT: the primary tells the proposal, and the first replica with a quorum tells the quorum', () => {
+test('PBFT: the primary reports the proposal, and the first replica with a quorum reports the quorum', () => {
   const told = listOf<PbftNote>('pbft');
   const proposed = {
     note: 'proposed',
@@ -70,7 +70,7 @@ test('[C4] [C20] [C21] HotStuff: a block, its quorum, and a view that is given u
   expect(told(1, next)).toEqual([]);
 });
 
-test('under load only some decisions are told, and more once it is quiet; failures always are', () => {
+test('under load only some decisions are logged, and more once it is quiet; failures always are', () => {
   const told = listOf<HotStuffNote>('hotstuff');
   const proposals = (views: readonly number[], at: number) =>
     views.flatMap((view) => told(0, { note: 'proposed', view, commands: 1 }, at)).length;

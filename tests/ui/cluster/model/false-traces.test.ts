@@ -1,5 +1,5 @@
 /**
- * Every protocol runs in the simulator, and a watcher's screen hears its traces. Those of one seat are replaced by false
+ * Every protocol runs in the simulator, and a watcher's screen gets its traces. Those of one seat are replaced by false
  * ones that the schema accepts. A new protocol or panel is checked here without any change to this file.
  */
 import { render } from 'svelte/server';
@@ -65,7 +65,7 @@ async function honestRun(name: ProtocolName): Promise<Honest> {
 }
 
 interface Watched {
-  /** The weight of each seat's word; absent: that of another tab's. */
+  /** How far each seat is trusted; absent: as a seat in another tab. */
   readonly witnessesNeeded?: number;
   /** The place of the seat that is called Eve, and what it sends instead of an honest batch. */
   readonly liar?: { readonly place: number; readonly says: (honest: Batch) => Batch | null };

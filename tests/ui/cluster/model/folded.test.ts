@@ -1,4 +1,4 @@
-/** The list of events tells simulated runs in few lines. */
+/** The list of events shows simulated runs in few lines. */
 import { expect, test } from 'vitest';
 import { stepsAt } from '#protocols/shared/checking/schedule.ts';
 import { twiceIn } from '#ui/cluster/stage/log/logs.ts';
@@ -25,7 +25,7 @@ test('an election takes three lines once it is won, and shows its steps until th
   expect(texts(events.toSpliced(-1, 0, other)).slice(-2)).toEqual(['A fault', events.at(-1)?.text]);
 });
 
-test('a command that its client sent again is told as a repeat; equal words alone are not', async () => {
+test('a command that its client sent again is logged as a repeat; equal words alone are not', async () => {
   const run = async (delayMin: number, ...values: string[]) => {
     const world = { ...script.world, network: { ...script.world.network, delayMin } };
     const steps = stepsAt(10_000, ...values.map((value, i) => put(i + 1, value)));
@@ -40,7 +40,7 @@ test('a command that its client sent again is told as a repeat; equal words alon
   expect(await run(20, 'tea', 'rice')).toEqual([null, undefined]);
 });
 
-test('the caption of a wall is no single vote, and no news of a screen’s link', async () => {
+test('the caption of a wall is no single vote, and nothing about a screen’s link', async () => {
   const { run, last } = await played({ ...script, steps: [], until: 4_000 });
   const won = run.events.find(({ text }) => text.includes('elected by')) as EventLine;
   const vote = run.events.find(({ text }) => text.includes('votes for')) as EventLine;

@@ -53,7 +53,7 @@ beforeEach(() => {
   filter = filterOf(room.moderation);
 });
 
-/** Ana's session. It needs no epoch for news of the store. */
+/** Ana's session. It needs no epoch for events of the store. */
 const session = { id: ana, run: null };
 
 /** What a screen keeps of an entry in the log of `witness`. */
@@ -329,7 +329,7 @@ describe('a value to which several people appended', () => {
   const spelled = (word: string) =>
     chatAfter(...word.split('').map((one) => [eve, append(one)] as const));
 
-  /** A tab that has the facilitator's orders, and knows nothing of the store. */
+  /** A tab that has the facilitator's room config, and knows nothing of the store. */
   function reload(): void {
     const { hidden } = room.moderation.rules;
     room = new ModeratedRoom({ [ana]: 'Ana' });

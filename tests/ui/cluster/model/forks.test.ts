@@ -58,7 +58,7 @@ test('[DK5, T4] a guest that only contradicts itself makes no fork, and hides no
   expect([forks.look(true), forks.found?.index]).toEqual([true, 9]);
 });
 
-test('[DK5, T4] a screen judges the places that a guest disputes once, and not at every look', () => {
+test('[DK5, T4] a screen judges the places that a guest disputes once, and not at every check', () => {
   const asked = vi.fn(witness);
   const forks = new Forks(asked);
   for (let index = 1; index <= placesMax; index++) {

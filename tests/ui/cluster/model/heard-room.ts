@@ -1,5 +1,5 @@
 /**
- * Replicas of Raft under a virtual clock, and what a screen hears of them over real links: late, not all of it, and
+ * Replicas of Raft under a virtual clock, and the traces that a screen receives over real links: late, not all of it, and
  * from machines whose clocks are hours apart.
  */
 import { clientId, type ReplicaId } from '#protocols/shared/contract/ids.ts';

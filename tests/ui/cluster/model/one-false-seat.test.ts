@@ -1,4 +1,4 @@
-/** Small lies of one seat, which look like honest news. `false-traces.test.ts` has the extreme ones. */
+/** Small lies of one seat, which look like honest updates. `false-traces.test.ts` has the extreme ones. */
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -91,7 +91,7 @@ test('[T4] one seat can neither announce a commit nor change its command', () =>
   expect(screen.texts).toEqual(['Committed at 1: put x = true']);
 });
 
-test('[T4] a sentence about the cluster names its speaker until others confirm it', () => {
+test('[T4] a sentence about the cluster names its source until others confirm it', () => {
   const screen = new Screen();
   const repeats = (first: number) => [notes({ note: 'repeated', index: 7, first })];
   screen.hear(eve, repeats(1));

@@ -53,7 +53,7 @@ describe('a seat', () => {
 describe('the event list', () => {
   const news = (before: TabPace | null, after: TabPace | null) => paceNews('Ben', before, after);
 
-  test('tells once how long a tab was stopped', () => {
+  test('logs once how long a tab was stopped', () => {
     const slept = { ...onTime, sleeps: 1, sleptMs: 8_260 };
     expect(news(onTime, slept)).toBe(
       "Ben's tab stopped for 8.3 s and is back: it was slow, not dead",
@@ -61,17 +61,17 @@ describe('the event list', () => {
     expect(news(slept, slept)).toBeNull();
   });
 
-  test('does not tell of earlier sleeps, nor of a reload', () => {
+  test('does not log earlier sleeps, nor a reload', () => {
     const slept = { ...onTime, sleeps: 2, sleptMs: 8_260 };
     expect(news(null, slept)).toBeNull();
     expect(news(slept, onTime)).toBeNull();
   });
 
-  test('tells that a browser puts a tab to sleep', () => {
+  test('logs that a browser puts a tab to sleep', () => {
     expect(news(onTime, { ...onTime, presence: 'frozen' })).toContain('slow, not dead');
   });
 
-  test('tells of a lag when it begins, but not of a hidden page', () => {
+  test('logs a lag when it begins, but not of a hidden page', () => {
     const late = { ...onTime, lagMs: 1_240 };
     expect(news(onTime, late)).toBe("Ben's tab is slow: messages reach it 1.2 s late");
     expect(news(late, { ...late, lagMs: 1_900 })).toBeNull();

@@ -82,7 +82,7 @@ describe('the event list', () => {
     expect(texts()).toEqual(['Ben does not vote for Ana: it already voted for Eva in this term']);
   });
 
-  test('tells a pre-vote, the election after it, and the loss of leadership', () => {
+  test('logs a pre-vote, the election after it, and the loss of leadership', () => {
     const { hear, texts } = story();
     const received = { type: 'receive', from: id(2), message: plain } as const;
     hear(id(1), [step(1, [note({ note: 'preVoteStarted', term: 3 })])]);
@@ -98,7 +98,7 @@ describe('the event list', () => {
     ]);
   });
 
-  test('tells each commit once', () => {
+  test('logs each commit once', () => {
     const { hear, texts } = story();
     hear(id(1), [step(1, [apply(1)])]);
     hear(id(2), [step(1, [apply(1)])]);
@@ -146,7 +146,7 @@ describe('the event list', () => {
     ]);
   });
 
-  test('tells once that a lost write came back because its client asked again', () => {
+  test('logs once that a lost write came back because its client asked again', () => {
     const { hear, texts } = story();
     const again = note({ note: 'askedAgain', index: 7, before: 5 });
     hear(id(1), [step(1, [again])]);
@@ -163,7 +163,7 @@ describe('the event list', () => {
     expect(book.lines.at(-1)?.text).toBe('2999');
   });
 
-  test('tells the cut links of a person in one line', () => {
+  test('logs the cut links of a person in one line', () => {
     const { teller, texts } = story();
     const fault = { delayMs: 0, jitterMs: 0, loss: 0, duplicate: 0, reorder: 0 };
     const cut = [id(2), id(3)].map((peer) => ({ ...fault, peer, cut: 'both' as const }));
@@ -177,7 +177,7 @@ describe('the event list', () => {
     ]);
   });
 
-  test('tells a delay of all links once, although the links are reported one by one', () => {
+  test('logs a delay of all links once, although the links are reported one by one', () => {
     const { teller, texts } = story();
     const fault = { cut: null, delayMs: 500, jitterMs: 0, loss: 0, duplicate: 0, reorder: 0 };
     const slow = (...peers: number[]) => {
@@ -248,7 +248,7 @@ describe('the picture of a seat', () => {
   });
 });
 
-describe('news about lies', () => {
+describe('events about lies', () => {
   const told = (...news: readonly Parameters<EventWriter['forensics']>[0][]): string[] => {
     const book = new EventBook();
     const eventWriter = new EventWriter(book, name);
@@ -258,7 +258,7 @@ describe('news about lies', () => {
   const declared = (before: Declaration, declaration: Declaration) =>
     told({ type: 'declared', from: id(2), before, declaration })[0];
 
-  test('a declaration is told as the person’s own statement', () => {
+  test('a declaration is logged as the person’s own statement', () => {
     expect(declared(lies(), lies('PB1', 'PB5', 'PB1'))).toBe(
       "Ben's replica declares: it lies (PB1, PB5)",
     );
@@ -268,7 +268,7 @@ describe('news about lies', () => {
     expect(declared(lies('PB1'), lies())).toBe("Ben's replica says it is honest again");
   });
 
-  test('a conviction is told with the claim that the evidence proves', () => {
+  test('a conviction is logged with the claim that the evidence proves', () => {
     const part = { body: { kind: 'COMMIT' }, signer: id(2), signature: '' };
     const evidence = { kind: 'E2', cluster: '', epoch: 1, accused: id(2), parts: [part] };
     expect(told({ type: 'convicted', evidence: { ...evidence, claim: 'signed twice' } })).toEqual([
@@ -276,13 +276,13 @@ describe('news about lies', () => {
     ]);
   });
 
-  test('[V1] a claim without votes is told as unproved, and accuses nobody', () => {
+  test('[V1] a claim without votes is logged as unproved, and accuses nobody', () => {
     expect(told({ type: 'doubt', replica: id(2), slot: 5 })).toEqual([
       'Ben claims a different decision for slot 5 than yours. No votes prove it',
     ]);
   });
 
-  test('[V2] a fork is told with the names in the evidence, or says that it cannot tell', () => {
+  test('[V2] a fork is logged with the names in the evidence, or says that it cannot tell', () => {
     const evidence = [1, 2].map((n) => {
       return { kind: 'E2', cluster: '', epoch: 1, accused: id(n), parts: [], claim: '' };
     });

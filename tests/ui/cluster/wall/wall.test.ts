@@ -170,7 +170,7 @@ describe('the table', () => {
 });
 
 describe('a liar', () => {
-  test('is never the witness, nor is a crashed seat', () => {
+  test('is never the representative seat, nor is a crashed seat', () => {
     const liar = seatOf(0, { liar: 'declared', mine: true });
     const seats = [liar, seatOf(1, { condition: 'crashed' }), seatOf(2)];
     expect(present(typicalOf(seats)).name).toBe('Cleo');
@@ -195,7 +195,7 @@ describe('a liar', () => {
     expect(wallMarksOf(moments).map(({ text }) => text)).toContain('S1 lies');
   });
 
-  test('without evidence is told by the logs of its followers', () => {
+  test('without evidence is exposed by the logs of its followers', () => {
     const follower = (n: number, value: string) => {
       const log = [
         { ...entryOf(1, 1), batch: { command: { op: 'put', key: 'x', value } } as const },

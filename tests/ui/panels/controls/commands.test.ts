@@ -25,7 +25,7 @@ describe('the command line', () => {
     });
   });
 
-  it('reads in the requested way', () => {
+  it('reads in the requested mode', () => {
     expect(command('get colour by Index')).toEqual({ op: 'get', key: 'colour', read: 'index' });
     expect(command('get stand by me by local')).toMatchObject({ read: 'local' });
     expect(command('get colour by heart')).toBe(
@@ -33,7 +33,7 @@ describe('the command line', () => {
     );
   });
 
-  it('reads only in ways that the room’s protocol supports', () => {
+  it('reads only in modes that the room’s protocol supports', () => {
     const bft = ['log'] as const;
     expect(command('get colour', bft)).toMatchObject({ read: 'log' });
     expect(command('get colour by index', bft)).toBe('This room can read by log.');

@@ -26,7 +26,7 @@ const twoLeaders = 'leads 1: tea! | leads 2: tea! soup! | tea! soup! | tea! soup
 
 const slowLeader = 'leads 1: tea! | leads 2: tea! soup! | tea! soup!';
 const staleLeader = 'leads 2: tea! | tea! soup | leads 3: tea! soup!';
-/** @param also what is told from the refusal on */
+/** @param also the lines that appear from the refusal on */
 const readWaits = (...also: RegExp[]): Claim[] => [
   ['leads 1: tea! | tea | tea!'],
   ['leads 2: tea! | tea! | tea!', /holds a message from S2 to S1/, ...also],
@@ -41,7 +41,7 @@ const threeAgain = 'bread! soup! pizza! cake! tea!';
 const onlyOneKnows: Claim = ['leads 0: pizza! | pizza | pizza'];
 const pizzaUnknown = 'pizza | down: pizza | - | pizza | -';
 
-/** Without a log, only the events tell. */
+/** Without a log, only the events show what happened. */
 const said = (...lines: RegExp[]): Claim => ['- | - | - | -', ...lines];
 const never = (text: string) => RegExp(`(?<![^])(?![^]*${text})`);
 const fiveWithoutLog = '- | - | - | - | -';

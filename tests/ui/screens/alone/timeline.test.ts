@@ -90,7 +90,7 @@ describe('by hand', () => {
     expect([paths(branch), logsOf(branch.last)]).toEqual(['0>2', '- | - | -']);
   });
 
-  test('a waiting message has the words that it has in a room, and each button names its own packet', async () => {
+  test('a waiting message has the text that it has in a room, and each button names its own packet', async () => {
     const timeline = await standing();
     const frame = act(timeline, { type: 'repeat', ...toSecond }, { type: 'hold', ...toSecond });
     const { messages, total } = waitingAtMachine(frame, 1, frame.at, castOf(timeline));
@@ -162,7 +162,7 @@ describe.each(sampled(protocolNames))('%s alone', (protocol) => {
   const { instances, quorum } = protocolNamed(protocol);
   const paces = ['lecture', 'wifi', 'fast'] as const;
   test.each(size({ quick: paces.slice(-1), full: [...paces] }))(
-    'commits at the pace %s',
+    'commits with the timing profile %s',
     async (profile) => {
       const timeline = await begun(protocol, { profile });
       timeline.advance(4 * timeline.simulation.timing.electionTicksMax);
@@ -292,7 +292,7 @@ describe('what decided it?', async () => {
   });
 
   if (isFullSize) {
-    test('a run that never comes to rest: an event before its faults end', async () => {
+    test('a run that never converges: an event before its faults end', async () => {
       const stuck = await played(
         (await scenarioNamed('raft', 'no-entry-of-its-own')).scenario.script,
       );

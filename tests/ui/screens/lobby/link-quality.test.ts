@@ -147,7 +147,7 @@ describe('devices', () => {
   });
 });
 
-describe('the proposed pace', () => {
+describe('the proposed timing profile', () => {
   test('follows from the slowest recent round trip between seated members, rounded up', () => {
     const members = two({ tripMs: 12, worstMs: 41 }, { tripMs: 13 });
     expect(proposedPace(pairsOf(members))).toEqual({ tripMs: 45 });

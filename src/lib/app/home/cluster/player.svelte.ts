@@ -1,10 +1,10 @@
-/** Plays the cluster of the first page while somebody watches it. At rest, it has no timer and no animation. */
+/** Plays the cluster of the first page while somebody watches it. While paused, it has no timer and no animation. */
 import { timeOn, type StageClock } from '#ui/cluster/time/clock.ts';
 import type { Cluster, ClusterView } from './cluster.ts';
 
-/** Ticks in a millisecond. The pace of a lecture, but a visitor waits only some five seconds for a new leader. */
+/** Ticks in a millisecond. The timing profile is `lecture`, but a new leader takes only some five seconds. */
 const rate = 1.5;
-/** The cluster rests after so long without input, in ms. */
+/** The cluster pauses after so long without input, in ms. */
 const attentionMs = 60_000;
 /** Events that are closer than this, in ms, are drawn together. */
 const stepMsMin = 50;
@@ -20,7 +20,7 @@ export class ClusterPlayer {
   #inputAt = 0;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  /** It rests until {@link setSeen} says otherwise. */
+  /** It is paused until {@link setSeen} says otherwise. */
   constructor(cluster: Cluster) {
     this.#cluster = cluster;
     this.view = cluster.view;

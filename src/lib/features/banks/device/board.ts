@@ -1,4 +1,4 @@
-/** The board is what the hub knows, and what every screen shows. */
+/** The status board is what the hub knows, and what every screen shows. */
 import { openingBalance } from '#features/banks/program/texts.ts';
 import { rounds } from './game.ts';
 import type { Board, ShownTransfer } from './messages.ts';

@@ -1,4 +1,4 @@
-/** The far end of the way (SH2): a member's client sends the hub's errands to its own bank. */
+/** The proxy's side of routing (SH2): a member's client sends the hub's forwarded commands to its own bank. */
 import * as v from 'valibot';
 import type { Result } from '#protocols/shared/contract/client.ts';
 import type { Program } from '#protocols/shared/programs/program.ts';
@@ -21,7 +21,7 @@ const forwarding: Program<Errand, Done> = {
   },
 };
 
-/** `null` if the command has not executed. A text that does not fit the way is damaged, so the empty one stands for it. */
+/** `null` if the command has not executed. A value that cannot be forwarded is damaged, and becomes the empty text. */
 function carried(result: Result): CarriedResult | null {
   const value = v.is(carriedTextSchema, result.value ?? '') ? result.value : '';
   if (result.ok) return { ok: true, value };
@@ -37,7 +37,7 @@ export class Carrier {
     this.#device = device;
   }
 
-  /** All errands until {@link close} belong to one ledger. */
+  /** All commands until {@link close} belong to one ledger. */
   carry(errand: Errand): void {
     const { bank, run, say } = this.#device;
     if (!bank()) return;
@@ -47,7 +47,7 @@ export class Carrier {
       if (result && epoch) say({ type: 'bankAnswer', ledger: errand.ledger, id, result, epoch });
     };
     if (!this.#runner || this.#runner.hasEnded) this.#runner = run(forwarding, { output });
-    // A paused device must not collect errands. Their senders try another member.
+    // A paused device must not collect commands. Their senders try another member.
     const { isPaused, isFrozen } = this.#runner.condition;
     if (!isPaused && !isFrozen) this.#runner.input(errand);
   }

@@ -1,4 +1,4 @@
-/** The three rounds, scene by scene. `features/banks/ui/rounds.ts` has their words. */
+/** The three rounds, scene by scene. `features/banks/ui/rounds.ts` has their texts. */
 import type { BankSwitches, BankGame } from './messages.ts';
 
 /** Every payment of the game. */
@@ -8,7 +8,7 @@ export const rounds = 3;
 /** The largest offset of a clock that keeps its promise, in ε. The rest of ε is for the error of measuring. */
 export const honestSkew = 0.8;
 
-/** A payment that a scene asks for. `payer` and `payee` are places in the cast. */
+/** A payment that a scene asks for. `payer` and `payee` are indices of the game's `participants`. */
 export interface Cue {
   readonly payer: number;
   readonly payee: number;
@@ -25,7 +25,7 @@ export interface BankScene {
   readonly kind: 'question' | 'play' | 'verdict';
   /** `null`: it keeps the accounts of the scene before. */
   readonly switches: BankSwitches | null;
-  /** A person starts the first, and the second follows as soon as that has ended. Without cues, everybody may pay. */
+  /** A person starts the first, and the second follows as soon as that has ended. If empty, everybody may pay. */
   readonly cues: readonly Cue[];
 }
 
@@ -81,7 +81,7 @@ export const firstGame: BankGame = {
   isAutomatic: false,
 };
 
-/** The cues that the present accounts were opened for. A verdict still shows the scene before it. */
+/** The scripted payments that the present accounts were opened for. A verdict still shows the scene before it. */
 export const ledgerCuesOf = ({ scene }: BankGame): readonly Cue[] =>
   scenes.slice(0, scene + 1).findLast(({ switches }) => switches)?.cues ?? [];
 

@@ -1,4 +1,4 @@
-/** The facilitator's tab: it carries commands between the banks, keeps the room's time, audits, and fills the board. */
+/** The facilitator's tab: it routes commands between the banks, keeps the room's time, audits, and fills the board. */
 import {
   auditor,
   surveyor,
@@ -38,7 +38,7 @@ export interface HubDevice extends BankingDevice {
 
 /** SH5: a bank may start empty before the hub's tab loads again, or while it does. */
 export interface HubDisk {
-  /** Empty unless the last `keep` was for this ledger. */
+  /** Empty unless the last `save` was for this ledger. */
   kept(ledger: number): KnownEpochs;
   keep(ledger: number, epochs: KnownEpochs): void;
 }
@@ -212,7 +212,7 @@ export class Hub {
       .filter((account) => this.#isHere(account));
   }
 
-  /** A phone drops the errands of a ledger that it does not know yet. */
+  /** A phone drops the forwarded commands of a ledger that it does not know yet. */
   #hasFollowed(bank: Bank): boolean {
     return this.#membersOf(bank).some((i) => this.#heard.get(i)?.ledger === this.#game.ledger);
   }

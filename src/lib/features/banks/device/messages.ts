@@ -1,4 +1,4 @@
-/** What the phones and the hub tell each other in the big room. No text in it is ever shown, so none needs moderation. */
+/** The messages between the phones and the hub, in the big room. Their texts are never shown, so need no moderation. */
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
 import type { Frozen } from '#protocols/shared/contract/summary.ts';
@@ -36,7 +36,7 @@ const gameSchema = v.strictObject({
     hasRecord: v.boolean(),
     hasCommitWait: v.boolean(),
   }),
-  /** The accounts that the cues of a scene mean. */
+  /** The accounts that take part in the scripted payments of a scene. */
   cast: v.strictTuple([account, account, account, account]),
   /** Whether the phones press their buttons by themselves. */
   isAutomatic: v.boolean(),
@@ -74,7 +74,7 @@ export type BankCluster = Of<typeof clusterSchema>;
 const transferEntries = {
   to: account,
   beganAt: signed,
-  /** When its person was told the outcome. */
+  /** When its person got the outcome. */
   answeredAt: v.nullable(signed),
   timestamp: v.nullable(signed),
   /** `left`: its teller has ended without an outcome. */
@@ -91,7 +91,7 @@ const reportSchema = v.strictObject({
 });
 export type Report = Of<typeof reportSchema>;
 
-/** `silent`: the bank has answered no errand for some seconds. `emptied`: it has started empty (SH5). */
+/** `silent`: the bank has answered no command for some seconds. `emptied`: it has started empty (SH5). */
 const conditionSchema = v.picklist(['sound', 'silent', 'emptied']);
 export type BankCondition = Of<typeof conditionSchema>;
 
@@ -151,8 +151,8 @@ const message = <T extends string, E extends v.ObjectEntries>(type: T, entries: 
 const { all, facilitators } = senders;
 
 export const bankingMessages = [
-  // The way (SH2): from a phone to the hub, from the hub to a carrier, and back along both. The hub passes on 15
-  // commands of a sender in a second, and gives a carrier 60 errands (way.ts).
+  // Routing (SH2): from a phone to the hub, from the hub to a proxy, and back along both. The hub forwards 15
+  // commands of a sender in a second, and at most 60 to one proxy (way.ts).
   {
     schema: message('bankCommand', { id: integerSchema, command: commandSchema }),
     rule: { from: all, kB: 1.6, rate: [30, 48], travels: 'to one' },
@@ -165,7 +165,7 @@ export const bankingMessages = [
     schema: message('bankAnswer', { id: integerSchema, result: resultSchema, epoch: epochSchema }),
     rule: { from: all, kB: 1.3, rate: [150, 195], travels: 'to one' },
   },
-  // A phone and the hub each look four times a second. The hub answers each report with the room's time (SH14).
+  // A phone and the hub each tick four times a second. The hub answers each report with the room's time (SH14).
   // `sentAt` is by the phone's own clock.
   {
     schema: message('bankReport', { sentAt: signed, report: reportSchema }),

@@ -1,4 +1,4 @@
-/** One person's device: it runs their teller, carries the hub's errands into its own bank, and follows the scene's cues. */
+/** One person's device: it runs their teller, is a proxy for its own bank, and makes the scene's scripted payments. */
 import type { Result } from '#protocols/shared/contract/client.ts';
 import type { Ledger } from '#features/banks/program/ledger.ts';
 import { programOf, type Routine } from '#features/banks/program/routine.ts';
@@ -27,7 +27,7 @@ export interface PhoneDevice extends BankingDevice {
   readonly bank: () => { readonly cluster: BankCluster; readonly epoch: BankEpoch } | null;
   /** To the hub. */
   readonly say: (message: BankingMessage) => void;
-  /** Gets all that this phone's tellers say. */
+  /** Gets every output of this phone's tellers. */
   readonly onProgress?: (progress: Progress, to: number) => void;
 }
 
@@ -57,7 +57,7 @@ const unansweredMax = 64;
 const automaticMs = 3_000;
 
 export class Phone {
-  /** The offset that its person has set, in ε. A cue overrides it. */
+  /** The offset that its person has set, in ε. A scripted payment overrides it. */
   skew = 0;
   /** Whether it pays by itself whenever everybody may pay in a round. */
   isBot = false;
@@ -172,7 +172,7 @@ export class Phone {
     this.transfer?.runner.end();
   }
 
-  /** Runs a program with this phone's clock and its way to the other bank. The caller ends it. */
+  /** Runs a program with this phone's clock and its route to the other bank. The caller ends it. */
   run<Output>(routine: Routine<Output>, output: (output: Output) => void) {
     return this.#device.run(programOf(routine, bankOf(this.#device.self)), {
       output,
@@ -235,7 +235,7 @@ export class Phone {
     if (progress.step === 'done') transfer.runner.end();
   }
 
-  /** Without a record or a wait, the teller may say several steps at once. It then stops only before the first. */
+  /** Without a record or a wait, the teller may emit several steps at once. It then stops only before the first. */
   #stopAtNext(transfer: OwnTransfer): void {
     transfer.runner.stopBefore((effect) => {
       if (effect.type !== 'output') return false;

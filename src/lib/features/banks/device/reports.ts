@@ -25,7 +25,7 @@ export function transfersAfter(
     .slice(-bankingLimits.reportedMax);
 }
 
-/** In a scene with cues, only its payers pay. */
+/** In a scene with scripted payments, only its payers pay. */
 export function isPayer(game: BankGame, account: number): boolean {
   const cues = ledgerCuesOf(game);
   return cues.length === 0 || cues.some(({ payer }) => game.cast[payer] === account);

@@ -1,4 +1,4 @@
-/** The hub's part of the way between the banks (SH2, SH5): what may travel, how much of it, and who carries it. */
+/** Routes commands between the banks, in the hub (SH2, SH5): which may pass, how many, and through which proxy. */
 import {
   abortText,
   accountOf,
@@ -18,15 +18,15 @@ import { amount } from './game.ts';
 import type { BankCondition, BankEpoch, BankingMessageOf, CarriedResult } from './messages.ts';
 
 export const wayLimits = {
-  /** In a second. A transfer needs about four. The rest is dropped, so one sender cannot use up the carriers. */
+  /** In a second. A transfer needs about four. The rest is dropped, so one sender cannot use up the proxies. */
   commandsPerSender: 15,
-  /** In a second. Otherwise many senders together could make the hub exceed its rate at a carrier, and be muted. */
+  /** In a second. Otherwise many senders together could make the hub exceed its rate at a proxy, and be muted. */
   errandsPerCarrier: 60,
-  /** A bank without a quorum answers nothing, so its carriers' clients would fill up. */
+  /** A bank without a quorum answers nothing, so its proxies' clients would fill up. */
   openPerCarrier: 64,
-  /** A carrier with an errand of this age comes last. A program repeats its command after 4 s. */
+  /** A proxy with a pending command of this age comes last. A program repeats its command after 4 s. */
   overdueMs: 2_000,
-  /** After this long, an errand no longer counts as open. */
+  /** After this long, a command no longer counts as pending. */
   openMs: 16_000,
 } as const;
 
@@ -37,7 +37,7 @@ function isNextStep(before: Account, text: string, sender: number | null): boole
   const follows = (change: Partial<Account>): boolean =>
     text === accountText({ ...before, ...change, revision: before.revision + 1 });
   if (!before.hold) {
-    // The payer's account is in the sender's own bank, so only the payee's hold travels.
+    // The payer's account is in the sender's own bank, so only the payee's hold is forwarded.
     const { hold } = after;
     return hold?.amount === amount && payerOf(hold.transfer) === sender && follows({ hold });
   }
@@ -47,8 +47,8 @@ function isNextStep(before: Account, text: string, sender: number | null): boole
 }
 
 /**
- * The bank to which `command` may travel; `null` for none. A write must set the sender's own hold, settle a hold, or abort
- * an open record. So the way carries no free text, sets no balance at will, and changes no decision.
+ * The bank to which `command` may be forwarded; `null` for none. A write must set the sender's own hold, settle a hold,
+ * or abort an open record. So no forwarded command writes free text, sets a balance at will, or changes a decision.
  *
  * @param sender an account, or `null` for the hub's own programs
  */
@@ -75,10 +75,10 @@ export interface WayOptions {
   readonly ledger: { readonly number: number; readonly accounts: number };
   readonly firstId: number;
   readonly now: () => number;
-  /** The accounts whose phones are in `bank`, and are heard. */
+  /** The accounts whose phones are in `bank`, and send reports. */
   readonly carriersOf: (bank: Bank) => readonly number[];
   readonly say: (carrier: number, errand: BankingMessageOf<'bankErrand'>) => void;
-  /** What `keep` got for this ledger before the hub's tab loaded again. */
+  /** What `save` got for this ledger before the hub's tab loaded again. */
   readonly kept: KnownEpochs;
   readonly keep: (epochs: KnownEpochs) => void;
 }
@@ -98,13 +98,13 @@ export class Way {
   /** See {@link KnownEpochs}. */
   readonly #epochs: Map<number, number>;
   readonly #openedAt: number;
-  /** The accounts that have said that their bank started empty. They carry nothing more. */
+  /** The accounts that have said that their bank started empty. They are no longer proxies. */
   readonly #sawEmpty = new Set<number>();
-  /** Once it has a bank, nothing travels. */
+  /** Once it has a bank, nothing is forwarded. */
   readonly #emptied = new Set<Bank>();
   /** When each bank was first asked after its last answer. */
   readonly #askedAt = new Map<Bank, number>();
-  /** What each account has sent and carried in the present second. */
+  /** What each account has sent and forwarded in the present second. */
   #used = { second: 0, sent: [] as number[], carried: [] as number[] };
   #nextId: number;
 
@@ -165,7 +165,7 @@ export class Way {
     if (2 * agreeing.length > people.length) this.#emptied.add(bankOf(from));
   }
 
-  /** After a reload, the first who is heard again must not count as the whole bank. */
+  /** After a reload, the first phone that reports again must not count as the whole bank. */
   #peopleOf(bank: Bank): number[] {
     const { carriersOf, kept, now } = this.#options;
     const awaited = now() - this.#openedAt < silentMs ? kept.map(([account]) => account) : [];
@@ -173,7 +173,7 @@ export class Way {
   }
 
   /**
-   * The one with the fewest open errands, among those that have none overdue. So a command that got no answer goes to
+   * The one with the fewest pending commands, among those that have none overdue. So a command that got no answer goes to
    * another member the next time, even if that one is busy.
    */
   #carrierFor(bank: Bank): number | undefined {

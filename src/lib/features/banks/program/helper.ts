@@ -13,7 +13,7 @@ import {
   type Version,
 } from './texts.ts';
 
-/** The pause between two looks at an undecided transfer. */
+/** The pause between two reads of an undecided transfer. */
 const lookTicks = 400;
 
 /**

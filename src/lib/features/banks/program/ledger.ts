@@ -61,7 +61,7 @@ export function* changeAccount(
   change: Partial<Pick<Account, 'hold' | 'versions'>>,
 ): Routine<never, Account | null> {
   const value = accountText({ ...seen, ...change, revision: seen.revision + 1 }) as string;
-  // The way between the banks would drop this text, and no answer would come.
+  // The shard router would drop this text, and no answer would come.
   if (!accountOf(value)) return null;
   const result = yield* send(bankOf(number), {
     op: 'cas',

@@ -1,6 +1,6 @@
 /**
  * A transfer is a sequence of steps, so it is written as a generator that yields what it waits for. {@link programOf}
- * turns such a *routine* into a program. It stays pure: time and answers come only from the program's events.
+ * turns such a coroutine into a program. It stays pure: time and answers come only from the program's events.
  */
 import { wasExecuted, type Result } from '#protocols/shared/contract/client.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
@@ -58,7 +58,7 @@ export function* look(): Routine<never, Moment> {
   return (yield { type: 'look' }) as Moment;
 }
 
-/** Runs at least one routine side by side, and returns their results in order. */
+/** Runs at least one coroutine concurrently, and returns their results in order. */
 export function* all<Output, Returned>(
   routines: readonly Routine<Output, Returned>[],
 ): Routine<Output, readonly Returned[]> {

@@ -42,7 +42,7 @@ type Refusal = 'tooLittle' | 'refused';
 /** `aborted`: a helper was first. `unknown`: the decision has no answer; another outcome may follow. */
 export type Outcome = 'paid' | 'aborted' | 'unknown' | Refusal;
 
-/** The teller says this before each step, and whenever something else in it changes. */
+/** The teller emits this before each step, and whenever something else in it changes. */
 export interface Progress {
   readonly transfer: string;
   readonly step: TellerStep;

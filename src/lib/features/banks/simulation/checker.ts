@@ -1,4 +1,4 @@
-/** Judges SHI1 to SHI6 from outside: by what people were told, and by every text that a client of either bank got. */
+/** Judges SHI1 to SHI6 from outside: by people's answers, and by every text that a client of either bank got. */
 import type { Violation } from '#protocols/shared/checking/checker.ts';
 import type { HistoryEntry } from '#protocols/shared/client/core.ts';
 import type { Audit } from '#features/banks/program/auditor.ts';

@@ -1,6 +1,6 @@
 /**
  * One seed of two banks under all faults: those of `npm run synod -- simulate` in each cluster, with its liars and tactics and with
- * bad disks; a way that loses, delays and copies messages; tellers that stall and walk away; phones that reload; and
+ * bad disks; a network that loses, delays and copies messages; tellers that stall and walk away; phones that reload; and
  * clocks that jump between both ends of their promise. Afterwards it heals all.
  */
 import type { Violation } from '#protocols/shared/checking/checker.ts';
@@ -54,7 +54,7 @@ class BankStorm {
   readonly #trustsClocks: boolean;
   /** How far clocks are off, in ε. */
   readonly #skew: number;
-  /** Of the messages of the way. */
+  /** Of the messages between the phones and the hub. */
   readonly #lossPerMille: number;
   /** Of people's actions: stalls of a teller, and its end. */
   readonly #mishapsPerMille: number;

@@ -8,7 +8,7 @@
   import { sceneWords } from './rounds.ts';
   import { troubleOf, type BanksTable } from './view.ts';
 
-  /** The words of a scene: a question with its answers, what to do and what happens, or the verdict. */
+  /** The caption of a scene: a question with its answers, what to do and what happens, or the verdict. */
   interface Props {
     readonly table: BanksTable;
   }

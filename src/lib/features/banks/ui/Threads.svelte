@@ -3,7 +3,7 @@
   import { crossingsOf, paidOf } from '#features/banks/device/board.ts';
   import type { BanksView } from './view.ts';
 
-  /** The last payments in two orders. Threads cross where the timestamps contradict what happened. */
+  /** The last payments in two orders. Lines cross where the timestamps contradict what happened. */
   interface Props {
     readonly view: BanksView;
   }

@@ -1,4 +1,4 @@
-/** The words of two banks. They come before the common ones, so that “commit wait” is not read as “commit”. */
+/** The glossary of two banks. Its terms come before the common ones, so that “commit wait” is not read as “commit”. */
 import { dictionaryOf, glossary, word } from '#ui/base/kit/glossary/glossary.ts';
 
 const meanings = {

@@ -1,4 +1,4 @@
-/** The words of the three rounds. `features/banks/device/game.ts` says what happens in each scene. */
+/** The texts of the three rounds. `features/banks/device/game.ts` says what happens in each scene. */
 import { sceneIn, type SceneName } from '#features/banks/device/game.ts';
 import {
   helpSentence,

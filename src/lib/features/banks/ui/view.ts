@@ -87,7 +87,7 @@ const steps: readonly TellerStep[] = [
 ];
 const lampWords = ['hold 1', 'hold 2', 'wait', 'decide', 'settle'] as const;
 
-/** A transfer that was not paid lights no lamp at its end. */
+/** A transfer that was not paid shows no step as done at its end. */
 export function lampsOf(transfer: TransferView | null) {
   const hasFailed = transfer?.outcome && !['paid', 'unknown'].includes(transfer.outcome);
   const at = transfer && !hasFailed ? steps.indexOf(transfer.step) - 1 : -1;

@@ -5,7 +5,7 @@ import type { BrokenRule } from './rules.ts';
 import type { JudgedRun } from './run.ts';
 
 export interface Film {
-  /** It plays this film again. Steps that did not apply are still in it. */
+  /** It produces this trace again. Steps that did not apply are still in it. */
   readonly run: JudgedRun;
   /** The start of all replicas, before the first step. Empty from the first replica on that failed to start. */
   readonly start: readonly FilmStep[];
@@ -17,14 +17,14 @@ export interface Film {
 }
 
 export interface FilmMessage {
-  /** Unique in a film. */
+  /** Unique in a trace. */
   readonly id: number;
   readonly from: number;
   readonly to: number;
   readonly message: OwnMessage;
   /** The index in `steps` of the step that sent it; -1 for the start. */
   readonly sentIn: number;
-  /** No step of the film delivers it. */
+  /** No step of the trace delivers it. */
   readonly isLost: boolean;
 }
 

@@ -15,9 +15,9 @@ import type { JudgeProgress, StageResult, Verdict } from './verdict.ts';
 
 /** Calls of the file for shortening one run, and for all attempts to find a shorter one. */
 const shorteningCalls = { oneRun: 12_000, all: 16_000 } as const;
-/** The judge looks for no other run if its film has at most so many steps. */
+/** The judge looks for no other run if its trace has at most so many steps. */
 const shortEnough = 12;
-/** Progress is told at least so often, so that a watchdog can tell a slow file from one that hangs. */
+/** Progress is reported at least so often, so that a watchdog can tell a slow file from one that hangs. */
 const callsPerSign = 128;
 
 export interface JudgeOptions {

@@ -20,7 +20,7 @@ export function codeLink(code: LinkedCode): string | null {
 }
 
 /**
- * Reads the letters after `#/code/`. It runs nothing.
+ * Reads the payload after `#/code/`. It runs nothing.
  *
  * @throws an error with a sentence for people, which never repeats the link
  */

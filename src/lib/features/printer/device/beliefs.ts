@@ -1,4 +1,4 @@
-/** Who believes that it holds the lock, by its own word, and by the true clock of the printer's tab. */
+/** Who believes that it holds the lock, by its own report, and by the true clock of the printer's tab. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { printingLimits, type PrinterBoard } from './messages.ts';
 

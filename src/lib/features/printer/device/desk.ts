@@ -22,10 +22,10 @@ import type { PrintingDevice } from './device.ts';
 import { printingLimits, type DeskOrder, type PrinterBoard, type Slip } from './messages.ts';
 import { Sight } from './sight.ts';
 
-/** A slip goes out again after this many ms, and so many times after the last news. */
+/** A request goes out again after this many ms, and so many times after the last change. */
 const repeatMs = 2_000;
 const repeatsMax = 15;
-/** The events of its watch that a desk keeps for its screen. */
+/** The events of its watch that a client keeps for its screen. */
 const heardMax = 60;
 
 export interface DeskView {
@@ -40,7 +40,7 @@ export interface DeskView {
   readonly isPaused: boolean;
   /** The lock as the program knows it, and for how many ms of its clock; `null` if it knows nothing. */
   readonly lock: { readonly state: LockState; readonly unchangedMs: number } | null;
-  /** `null` without a replica. `heard`: its newest events, oldest first. */
+  /** `null` without a replica. `recentEvents`: its newest events, oldest first. */
   readonly watch: {
     readonly index: number;
     readonly heard: readonly WatchEvent[];
@@ -60,12 +60,12 @@ export class PrintingDesk {
   #heard: readonly WatchEvent[] = [];
   #lines: Slip['lines'] = [];
   #believes = false;
-  /** A first slip tells the printer that an earlier page of this member no longer believes anything. */
+  /** A first request tells the printer that an earlier page of this member no longer believes anything. */
   #sent = { at: -Infinity, repeatsLeft: 1 };
-  /** The lock's text, as the program knew it at the last slip. */
+  /** The lock's text, as the program knew it at the last request. */
   #toldText: string | null | undefined;
 
-  /** @param send sends to the printer; a slip may get lost */
+  /** @param send sends to the print server; a request may get lost */
   constructor(device: PrintingDevice, send: (slip: Slip) => void) {
     this.#device = device;
     this.#send = send;
@@ -134,7 +134,7 @@ export class PrintingDesk {
     }
   }
 
-  /** Takes news of the own replica, and returns the events that are new. */
+  /** Takes a watch update of the own replica, and returns the events that are new. */
   onWatch(news: WatchUpdate): readonly WatchEvent[] {
     const events = this.sight.addNews(news);
     if (events.length > 0) this.#heard = [...this.#heard, ...events].slice(-heardMax);
@@ -159,7 +159,7 @@ export class PrintingDesk {
     }
   }
 
-  /** Ends its programs without a word to anybody, as closing the tab does. */
+  /** Ends its programs without notifying anybody, as closing the tab does. */
   close(): void {
     this.#runner.end();
     this.#session?.end();

@@ -1,4 +1,4 @@
-/** What a desk and the office need of the tab or the simulated device that they run on. */
+/** What a print client and the print server need of the tab or the simulated device that they run on. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { LockRules } from '#features/printer/program/rules.ts';
@@ -7,10 +7,10 @@ import type { Program } from '#protocols/shared/programs/program.ts';
 import type { ProgramRunner } from '#runtime/host/program-runner.ts';
 import type { PrinterSwitches } from './messages.ts';
 
-/** A driver calls `tick` of each desk and office this often, in true ms. */
+/** A driver calls `tick` of each print client and server this often, in true ms. */
 export const tickMs = 250;
 
-/** A driver watches these in the device's replica, and gives the news to each `sight`. */
+/** A driver watches these in the device's replica, and passes the updates to each `lockView`. */
 export const watchedPrefixes: readonly string[] = [printerKey, sessionPrefix];
 
 export interface PrintingDevice {

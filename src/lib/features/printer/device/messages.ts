@@ -1,4 +1,4 @@
-/** What the desks and the printer's tab tell each other. None of it has a text, so none needs moderation. */
+/** The messages between the print clients and the print server. None has a text, so none needs moderation. */
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
@@ -12,7 +12,7 @@ export const printingLimits = {
   believersMax: 6,
   spansMax: 4,
   barMs: 40_000,
-  /** The longest wait that a slip can name. */
+  /** The longest wait that a request can name. */
   waitsMsMax: 99_000,
 } as const;
 
@@ -54,7 +54,7 @@ const slipSchema = v.strictObject({
   /** Its newest lines. A phone that wakes has no link at first, so it repeats them; `serial` rises with each line. */
   lines: list(v.strictObject({ serial: integerSchema, ...lineEntries }), linesPerPage),
 });
-/** From a desk to the printer. */
+/** From a print client to the print server. */
 export type Slip = Of<typeof slipSchema>;
 
 export const paperSchema = v.strictObject({
@@ -110,8 +110,8 @@ export const emptyBoard: PrinterBoard = {
 const { all, facilitators } = senders;
 
 /**
- * `printer`: the `id` of the order that the sender follows. A desk with a fast clock prints ten lines a second, and the
- * board goes out at most four times.
+ * `printer`: the `id` of the config that the sender follows. A client with a fast clock prints ten lines a second, and
+ * the board goes out at most four times.
  */
 export const printingMessages = [
   {
@@ -133,7 +133,7 @@ export const printingMessages = [
 ] as const;
 export type PrintingMessage = ActivityMessage<typeof printingMessages>;
 
-/** What a person does at a desk. */
+/** What a person does with a print client. */
 export type DeskOrder =
   | { readonly type: 'print' | 'cancel' | 'wake' }
   /** The program will stop between its check and the printing of this line of its page, or of any later one (LK12). */

@@ -34,7 +34,7 @@ export const officeMemorySchema = v.strictObject({
   firstEpoch: integerSchema,
   lastEpoch: integerSchema,
 });
-/** What the printer keeps through a reload. */
+/** What the print server stores across a reload. */
 export type OfficeMemory = Frozen<v.InferOutput<typeof officeMemorySchema>>;
 
 export interface OfficeDisk {
@@ -43,7 +43,7 @@ export interface OfficeDisk {
   keep(memory: OfficeMemory): void;
 }
 
-/** It serves one store. After an epoch that starts empty, the driver makes a new one with the same disk. */
+/** It serves one store. After an epoch that starts empty, the driver makes a new one with the same storage. */
 export class Office {
   readonly sight: Sight;
   readonly #device: PrintingDevice;
@@ -91,7 +91,7 @@ export class Office {
     };
   }
 
-  /** Lines that come too early are not lost: their desk repeats them. */
+  /** Lines that come too early are not lost: their client repeats them. */
   onSlip(from: MemberId, { epoch, believes, waitsMs, lines }: Slip): void {
     const device = this.#device;
     const isOfEarlierStore = epoch < this.#memory.firstEpoch;

@@ -17,7 +17,7 @@ export class Sight {
   readonly #polled = new Map<string, string | null>();
   #polledKeys: readonly string[] = [];
   #keys: readonly string[] = [];
-  /** What `onSeen` has last been told of each key. */
+  /** The last text of each key that `onChange` got. */
   readonly #told = new Map<string, string | null>();
 
   /** @param onSeen called when a followed key has another text than before */
@@ -56,7 +56,7 @@ export class Sight {
     this.#tell();
   }
 
-  /** Takes news of the own replica, and returns the events that are new. */
+  /** Takes a watch update of the own replica, and returns the events that are new. */
   addNews(news: WatchUpdate): readonly WatchEvent[] {
     const events = this.watch.addNews(news);
     if (events.length > 0) this.#tell();

@@ -34,7 +34,7 @@ export class TokenCheck {
   /** It came after the read had begun, so that read says nothing about it. */
   #next: DoubtedToken | null = null;
 
-  /** @param onFalse called if the lock has a lower token. All other doubts are dropped then. */
+  /** @param onFalse called if the lock has a lower token. All other suspect tokens are dropped then. */
   constructor(device: PrintingDevice, onFalse: (doubted: DoubtedToken) => void) {
     this.#device = device;
     this.#onFalse = onFalse;

@@ -1,4 +1,4 @@
-/** Who waits for the lock, by its own word. */
+/** Who waits for the lock, by its own report. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { PrinterBoard } from './messages.ts';
 

@@ -62,7 +62,7 @@ export class Lock {
   #confirmedAt: Ticks = -Infinity;
   /** How many claims in a row were answered after their lease had ended. */
   #lateClaims = 0;
-  /** The random wait before a take (LK8), and the sighting for which it was drawn. */
+  /** The random wait before a take (LK8), and the observation for which it was drawn. */
   #draw: { readonly for: Sighting; readonly endsAt: Ticks } | null = null;
 
   constructor(setting: LockSetting) {

@@ -73,7 +73,7 @@ export class SweeperProgram implements Program<KeySeen, never> {
       : { type: 'setTimer', timer: key, ticks: this.#ttl };
   }
 
-  /** The `cas` checks again, so an old sighting frees no session that lives (WT5). */
+  /** The `cas` checks again, so an old observation frees no session that lives (WT5). */
   #free(key: string): readonly ProgramEffect<never>[] {
     if ([...this.#inFlight.values()].some((sent) => sent.key === key)) return [];
     const expected = this.#texts.get(key) ?? null;

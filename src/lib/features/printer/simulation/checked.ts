@@ -1,4 +1,4 @@
-/** Desks and a printer under their checker. A violation ends the run, like one of the protocol. */
+/** Print clients and a print server under their checker. A violation ends the run, like one of the protocol. */
 import { timeToLiveOf } from '#features/printer/program/text.ts';
 import type { Simulation } from '#runtime/simulator/simulation.ts';
 import { PrintingChecker } from './checker.ts';
@@ -11,7 +11,7 @@ export interface CheckedPrinting {
 
 export function checkedPrinting(simulation: Simulation, options: PrintingOptions): CheckedPrinting {
   const checker = new PrintingChecker(simulation, options.ttl ?? timeToLiveOf(simulation.timing));
-  // The first news of a watch comes while the desks are made, and is empty.
+  // The first update of a watch comes while the clients are made, and is empty.
   let made: SimulatedPrinting | null = null;
   made = new SimulatedPrinting(simulation, {
     ...options,

@@ -27,7 +27,7 @@ export class PrintingChecker {
   /** When a clock was last seen beyond {@link driftMax}. */
   #badClockAt = -Infinity;
   #printed = { place: 0, highest: 0, known: 0 };
-  /** The index up to which each desk's watch was checked. */
+  /** The index up to which each client's watch was checked. */
   readonly #watched = new WeakMap<PrintingDesk, number>();
 
   constructor(simulation: Simulation, ttl: Ticks) {
@@ -69,7 +69,7 @@ export class PrintingChecker {
     if (line.token < highest) this.#found('LKI3', `token ${line.token} printed after ${highest}`);
   }
 
-  /** LKI5 and WT3. To be called with the new events of each news of a watch. */
+  /** LKI5 and WT3. To be called with the new events of each update of a watch. */
   checkWatch(desk: PrintingDesk, events: readonly WatchEvent[]): void {
     this.#replay();
     const { index, values } = desk.sight.watch;

@@ -1,4 +1,4 @@
-/** Desks and a printer around a simulated cluster. `features/printer/in-room.ts` does the same in a room. */
+/** Print clients and a print server around a simulated cluster. `../in-room.ts` does the same in a room. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { lockRules, type LockRules } from '#features/printer/program/rules.ts';
@@ -13,21 +13,21 @@ import { simulateProgram } from '#runtime/simulator/programs.ts';
 import { Random } from '#runtime/simulator/random.ts';
 import type { Simulation } from '#runtime/simulator/simulation.ts';
 
-/** How long a slip takes to the printer. */
+/** How long a request takes to the print server. */
 const slipTicks = 20;
 
 export interface PrintingOptions {
   /** Person i has client i, and the replica of machine i if there is one. The printer has the world's last client. */
   readonly people: number;
   readonly switches: PrinterSwitches;
-  /** By default, T of the world's pace. */
+  /** By default, T of the world's timing profile. */
   readonly ttl?: Ticks;
   readonly rules?: LockRules;
-  /** Replaces the way from a desk to the printer. `arrive` hands a slip over. */
+  /** Replaces the transport from a print client to the server. `deliver` hands a request over. */
   readonly carry?: (person: number, slip: Slip, arrive: (slip: Slip) => void) => void;
   /** Replaces the feed of a person's watch with whatever calls {@link SimulatedPrinting.onWatch}. */
   readonly hasOwnFeeds?: true;
-  /** For checkers: a program has taken an answer, the printer has stored something, or a watch has had news. */
+  /** For checkers: a program has taken an answer, the printer has stored something, or a watch has had an update. */
   readonly onAnswer?: () => void;
   readonly onKept?: (memory: OfficeMemory) => void;
   readonly onWatched?: (person: number, events: readonly WatchEvent[]) => void;
@@ -43,7 +43,7 @@ export class SimulatedPrinting {
   readonly #options: PrintingOptions;
   readonly #random: Random;
   readonly #seats: readonly MemberId[];
-  /** By machine: the feed of its present life, and the index that this life has committed. */
+  /** By machine: the feed of its current incarnation, and the index that this incarnation has committed. */
   readonly #feeds = new Map<MemberId, ChangeFeed>();
   readonly #committed = new Map<MemberId, number>();
   #memory: OfficeMemory | null = null;
@@ -91,7 +91,7 @@ export class SimulatedPrinting {
     this.#options.onWatched?.(person, events);
   }
 
-  /** The index that the replica of `machine` has committed in its present life. */
+  /** The index that the replica of `machine` has committed in its current incarnation. */
   committedAt(machine: number): number {
     return this.#committed.get(this.#simulation.idOf(machine)) ?? 0;
   }
@@ -102,7 +102,7 @@ export class SimulatedPrinting {
     this.#reload(this.officeClient);
   }
 
-  /** A new desk has a new watch, which begins wherever its replica is. */
+  /** A new print client has a new watch, which begins wherever its replica is. */
   #reload(client: number): void {
     const before = this.desks[client];
     if (client === this.officeClient) {

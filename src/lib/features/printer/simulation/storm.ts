@@ -1,6 +1,6 @@
 /**
  * One seed of the printer under all faults: those of `npm run synod -- simulate` with its liars and tactics, bad disks and clocks,
- * freezes, people who print, fall asleep and reload, slips that are late or lost, and a printer that loses its state.
+ * freezes, people who print, fall asleep and reload, requests that are late or lost, and a printer that loses its state.
  * Afterwards it heals all, for LKI4 and LKI6.
  */
 import type { Violation } from '#protocols/shared/checking/checker.ts';
@@ -69,7 +69,7 @@ class Storm implements CheckedPrinting {
       // The shortest T that the rules allow, so that the short faults of a run outlast it.
       ttl: 4 * simulation.timing.clientRetryTicks,
       ...planted,
-      // Whatever a bug does with a slip, any time may pass between that and the printing.
+      // Whatever a bug does with a request, any time may pass between that and the printing.
       carry: (person, slip, arrive) => {
         const delay = (passed: Slip): void => this.#delay(() => arrive(passed));
         if (planted?.carry) planted.carry(person, slip, delay);
@@ -112,7 +112,7 @@ class Storm implements CheckedPrinting {
     return (queue.now - endedAt) / ttl;
   }
 
-  /** LKI6, and that no watch has fallen silent. Only one desk keeps its tab open. */
+  /** LKI6, and that no watch has fallen silent. Only one person keeps its tab open. */
   checkAtRest(): void {
     const { machines, watch, isFaulty } = this.simulation;
     const { printing } = this;
@@ -142,13 +142,13 @@ class Storm implements CheckedPrinting {
     return false;
   }
 
-  /** Opens the sessions of the first `seats` desks, unless they are open. */
+  /** Opens the sessions of the first `seats` clients, unless they are open. */
   #arrive(seats = this.simulation.machines.length): void {
     if (!this.#hasSessions) return;
     for (const desk of this.printing.desks.slice(0, seats)) desk.perform({ type: 'arrive' });
   }
 
-  /** Some slips are lost, and some take longer than T. */
+  /** Some requests are lost, and some take longer than T. */
   #delay(arrive: () => void): void {
     const random = this.#random;
     if (random.chance(50)) return;

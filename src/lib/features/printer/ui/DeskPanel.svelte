@@ -12,7 +12,7 @@
   import Sessions from './Sessions.svelte';
   import { deskSentences, eventWords, type DeskActions, type PrintingPeople } from './view.ts';
 
-  /** One person's phone: one large button, the lease as a ring, the lever, the clock, and the watch. */
+  /** One person's phone: one large button, the lease as a ring, *Fall asleep*, the clock, and the watch. */
   interface Props {
     readonly desk: DeskView;
     readonly people: PrintingPeople;

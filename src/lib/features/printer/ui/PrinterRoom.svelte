@@ -24,7 +24,7 @@
     type DeskActions,
   } from './view.ts';
 
-  /** A room with a printer, outside lessons: on a phone the desk and the paper, on a wall only the paper. */
+  /** A room with a printer, outside lessons: on a phone the print client and the paper, on a wall only the paper. */
   const { controller, frame }: ActivityScreenProps<PrinterOrder, PrinterInRoom> = $props();
   const { session } = $derived(controller.visit);
   const isWall = $derived(frame?.isWall ?? false);

@@ -1,4 +1,4 @@
-/** The words of the printer. Where it is the subject, they replace the common meanings. */
+/** The glossary of the printer. Where it is the subject, these terms replace the common meanings. */
 import { dictionaryOf, glossary, word, type Word } from '#ui/base/kit/glossary/glossary.ts';
 
 export const printerWords: readonly Word[] = [

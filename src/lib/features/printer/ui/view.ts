@@ -56,7 +56,7 @@ function holderName({ all, nameOf }: PrintingPeople, holder: string): string {
   return member ? nameOf(member) : 'Somebody who has left';
 }
 
-/** What the desk's program knows of the lock. */
+/** What the print client's program knows of the lock. */
 export function lockSentence({ lock }: DeskView, people: PrintingPeople): string {
   if (!lock) return '';
   const { state, unchangedMs } = lock;
@@ -68,7 +68,7 @@ export function lockSentence({ lock }: DeskView, people: PrintingPeople): string
   return `${who}; unchanged for ${Math.floor(unchangedMs / 1_000)}\u00a0s.`;
 }
 
-/** The large sentence of a desk, and the one below it. */
+/** The large sentence of a print client, and the one below it. */
 export function deskSentences(desk: DeskView, people: PrintingPeople): readonly [string, string] {
   const { phase, line, lever, isPaused } = desk;
   const ticket = line.token > 0 ? `You hold the printer: ticket ${line.token}` : 'You print';

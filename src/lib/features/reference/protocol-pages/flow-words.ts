@@ -1,4 +1,4 @@
-/** The words around the diagram of a flow. */
+/** The labels and captions of a message flow's diagram. */
 import type { Guide } from '#protocols/shared/contract/guide.ts';
 import type { AnyProtocol } from '#protocols/registry.ts';
 import type { Flow, FlowFault, FlowMessage, FlowParty, FlowStep } from './flow.ts';

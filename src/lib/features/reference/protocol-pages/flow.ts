@@ -133,7 +133,7 @@ function stepsOf(sent: readonly TimedMessage[], decided: ReadonlyMap<number, Tic
   });
 }
 
-/** A simulated cluster, with notes of what it sends and decides. */
+/** A simulated cluster, with a record of what it sends and decides. */
 class Recording {
   readonly names: readonly string[];
   readonly script: Script & { readonly steps: ScriptStep[] };
@@ -182,7 +182,7 @@ class Recording {
     this.#heartbeats = this.sent.map(({ name }) => name);
   }
 
-  /** Drops the notes so far, and returns the time. */
+  /** Drops the record so far, and returns the time. */
   begin(): Ticks {
     this.sent = [];
     this.decided.clear();

@@ -1,4 +1,4 @@
-/** The orders that give a lesson its cluster and its printer, and that give the room an ordinary cluster afterwards. */
+/** Sets up the cluster and the printer of a lesson, and gives the room an ordinary cluster afterwards. */
 import { defaultProtocol } from '#protocols/registry.ts';
 import { printerActivity } from '#features/printer/activity.ts';
 import type { PrinterBoard, PrinterGuard } from '#features/printer/device/messages.ts';
@@ -16,7 +16,7 @@ export interface ClusterControls {
   readonly activities: { readonly printer: PrinterController };
 }
 
-/** Starts the epoch that the conductor's step needs, and tells the conductor. Does nothing while a seat's key is missing. */
+/** Starts the epoch that the current step needs, and notifies the runner. Does nothing while a seat's key is missing. */
 export async function startLessonCluster(
   session: RoomSession,
   controls: ClusterControls,

@@ -1,6 +1,6 @@
 /**
- * A facilitator's side of lessons in a room: it gives out the roles, starts the epochs, and runs the conductor. Only
- * one facilitator does so at a time. Another takes over by an order, and the room config decides between two such orders.
+ * A facilitator's side of lessons in a room: it assigns the roles, starts the epochs, and drives the lesson runner.
+ * Only the presenter does so. Another facilitator takes over by changing the room config, which also settles a tie.
  */
 import { itemLesson, withAnswer, withoutAnswer } from '#features/workshop/lessons/agenda-lesson.ts';
 import type { Agenda, AgendaItem } from '#features/workshop/lessons/agenda.ts';
@@ -78,7 +78,7 @@ export interface FacilitatorScreen extends ClusterControls {
 }
 
 export class WorkshopController {
-  /** Replaced at every change. While this tab conducts, it has the true roles and no cards. */
+  /** Replaced at every change. While this tab presents, it has the true roles and no cards. */
   workshop: Workshop;
   /** Why the last work failed, as a sentence; empty if it did not. */
   problem = '';
@@ -90,7 +90,7 @@ export class WorkshopController {
   #conductor: Conductor | null = null;
   /** For how many ms each member has not reported. */
   readonly #silent = new Map<MemberId, number>();
-  /** Orders that take time are carried out one after the other. */
+  /** Asynchronous tasks run one after the other. */
   #work: Promise<void> = Promise.resolve();
   #working = 0;
   #isStartingCluster = false;
@@ -100,7 +100,7 @@ export class WorkshopController {
   /** For so many more ms, voters may still be on their way back: after a reload here or there, or a takeover. */
   #returningMs: number;
 
-  /** The workshop and its ballots are as this tab last knew them: before a reload, or from the conductor */
+  /** The workshop and its ballots are as this tab last knew them: before a reload, or from the presenter. */
   constructor(
     visit: RoomHandle,
     screen: FacilitatorScreen,
@@ -127,7 +127,7 @@ export class WorkshopController {
     return this.#working > Number(this.#isStartingCluster);
   }
 
-  /** Resolves when the work that was ordered so far is done. */
+  /** Resolves when the work that was queued so far is done. */
   get finished(): Promise<void> {
     return this.#work;
   }
@@ -173,7 +173,7 @@ export class WorkshopController {
     return { ...workshop, run: publicRun(lesson, run), cards, agenda: null };
   }
 
-  /** Another facilitator conducts, and has sent this. */
+  /** Another facilitator is the presenter, and has sent this. */
   follow(workshop: Workshop): void {
     if (this.#working > 0) return;
     this.workshop = { ...workshop, agenda: this.workshop.agenda };
@@ -187,7 +187,7 @@ export class WorkshopController {
     this.workshop = { ...this.workshop, agenda };
   }
 
-  /** Conducts in the place of another facilitator. The step begins again, with new cards if there are any. */
+  /** Makes this facilitator the presenter. The step begins again, with new cards if there are any. */
   takeOver(): Promise<void> {
     return this.#inTurn(async () => {
       const { run, agenda } = this.workshop;
@@ -243,7 +243,7 @@ export class WorkshopController {
     this.#conductor?.showAgain();
   }
 
-  /** For the hall, which has no traces: see `Conductor.liveScene`. */
+  /** For the hall, which has no traces: see `LessonRunner.liveScene`. */
   get liveScene(): Scene | null {
     return this.#conductor?.liveScene ?? null;
   }
@@ -431,10 +431,10 @@ export class WorkshopController {
     { holder, staying }: Pick<LessonPlan, 'holder'> & { readonly staying: readonly MemberId[] },
   ): Promise<LessonRun['cast']> {
     const { bots: own, session, group } = this.#visit;
-    // A wiped disk takes the key with it. Only one role is safe from that, and the conductor gets it.
+    // A wiped disk takes the key with it. Only one role is safe from that, and the presenter gets it.
     const isAtRisk = ({ id }: Person): boolean =>
       wipesDisks(lesson) && id !== session.id && session.facilitators.includes(id);
-    // In a group, no person's tab obeys a wipe: see room-lessons.svelte.ts.
+    // In a group, no person's tab executes a wipe: see room-lessons.svelte.ts.
     const peopleMax = group ? peopleWithoutWipe(lesson) : Infinity;
     const seats = Math.min(rolesOf(lesson, Infinity).length, peopleMax);
     const members = willing.filter((person) => !isAtRisk(person));

@@ -1,6 +1,6 @@
 /**
- * How a facilitator leads lessons from any device: it shows the desk of the tab that conducts, and gives it commands.
- * Before the lessons, the founder's tab has the desk. So a phone can start them, and the bots still run on the wall.
+ * Lets a facilitator lead lessons from any device: it receives the presenter's status, and sends commands to that tab.
+ * Before the lessons, the founder's tab executes commands. So a phone can start them, and the bots run on the wall.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
@@ -19,7 +19,7 @@ import type { WorkshopController } from './conducting.ts';
 import type { LessonSeals } from './envelopes.ts';
 import { LessonCommandHandler } from './obeying.ts';
 
-/** In ms: a desk is repeated this often, and counts as lost after this long. A command waits as long for its answer. */
+/** In ms: the status is resent this often, and counts as lost after this long. A command times out then too. */
 const repeatMs = 1_000;
 const lostMs = 5_000;
 
@@ -30,9 +30,9 @@ export class Lead {
   /** The last one that came; `null` for a guest, and before the first. */
   desk = $state.raw<Desk | null>(null);
   isConnected = $state(false);
-  /** Whether the tab that has the desk has left the room, as far as this one can tell. */
+  /** Whether the tab of `owner` has left the room, as far as this one can tell. */
   isOwnerGone = $state(false);
-  /** Whether this device shows the desk instead of the lesson. */
+  /** Whether this device shows the remote instead of the lesson. */
   isRemote = $state(false);
   /** Why the last press did nothing. Each press makes a new object. */
   ignored = $state.raw<{ readonly why: string } | null>(null);
@@ -57,7 +57,7 @@ export class Lead {
     this.isRemote = options.platform.browserStorage.get(remoteNote) === id;
   }
 
-  /** The facilitator whose tab has the desk. */
+  /** The facilitator whose tab executes commands: the presenter, or else the founder. */
   get owner(): MemberId {
     const { conductor, founder } = this.#visit.session;
     return conductor ?? founder;
@@ -78,7 +78,7 @@ export class Lead {
     if (isRemote) session.setWantsSeat(false);
   }
 
-  /** Resolves to whether it was obeyed. If not, `ignored` says why. A start in this tab resolves when it is done. */
+  /** Resolves to whether it was executed. If not, `ignored` says why. A start in this tab resolves when it is done. */
   async give(command: LecturerCommand): Promise<boolean> {
     const refusal = await (this.#isForOwnTab(command) ? this.#obey(command) : this.#send(command));
     this.ignore(refusal);
@@ -140,14 +140,14 @@ export class Lead {
     });
   }
 
-  /** Guests of the hall talk only with its host. With its word, *People* works on a remote as it does there. */
+  /** Guests of the hall talk only with its host. With the host's status, *People* works on a remote as it does there. */
   #followHall(host: MemberId, { firstHands, written }: Desk): void {
     const { hall, session } = this.#visit;
     if (!hall.isHost) hall.followHands(firstHands);
     for (const one of written) session.moderation.writers.hearPassedOn(one, host);
   }
 
-  /** A facilitator who starts a lesson conducts it, unless the device is a remote of a tab that is here. */
+  /** A facilitator who starts a lesson becomes the presenter, unless the device is a remote of a tab that is here. */
   #isForOwnTab({ type }: LecturerCommand): boolean {
     if (this.owner === this.#visit.session.id) return true;
     if (this.isRemote) return type === 'start' && this.isOwnerGone;

@@ -1,4 +1,4 @@
-/** The side of commands in the tab that conducts: it describes its desk, checks each command, and carries it out. */
+/** Handles the lecturer's commands in the presenter's tab: it builds the status, and checks and executes each command. */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/client.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
@@ -43,7 +43,7 @@ export class LessonCommandHandler {
   #hour: Hour = { began: null, pages: [] };
   /** It starts at the time of day, so that no command from before a reload fits. */
   #commands: number;
-  /** The page on the screens, and since when it stands there, on the session's clock. */
+  /** The page on the screens, and since when it is shown, on the session's clock. */
   #page = { key: '', since: 0 };
   /** The last `playAgain`: how many seconds it should take, and when it began. */
   #replay: { readonly seconds: number; readonly since: number } | null = null;
@@ -94,7 +94,7 @@ export class LessonCommandHandler {
     if (pages !== this.#hour.pages) this.#keep({ ...this.#hour, pages });
   }
 
-  /** Sets the clock by the desk of the facilitator who conducts. */
+  /** Sets the clock by the presenter's status. */
   follow({ minutes }: Desk): void {
     if (minutes === null || minutes === this.desk.minutes) return;
     this.#keep({
@@ -107,7 +107,7 @@ export class LessonCommandHandler {
     this.#keep({ ...this.#hour, pages: [] });
   }
 
-  /** Returns why it was ignored; `null` if it was obeyed. */
+  /** Returns why it was ignored; `null` if it was executed. */
   obey({ seen, command }: SentCommand): CommandRefusal | null {
     const now = this.#situation();
     const refusal = refusalOf(command, seen, now);

@@ -1,7 +1,7 @@
 /**
- * One member's side of lessons in a room. The room config names the facilitator who conducts. That tab sends the state of
+ * One member's side of lessons in a room. The room config names the presenter. That tab sends the state of
  * the workshop, and every tab reports on its own part. Both are whole states, not changes: so a latecomer, a reload and
- * another conductor need nothing else.
+ * another presenter need nothing else.
  */
 import * as v from 'valibot';
 import { lessonChannelOf } from '#features/workshop/activity.ts';
@@ -51,7 +51,7 @@ import {
   type NameOf,
 } from '#features/workshop/ui/lessons/view.ts';
 
-/** In ms: how often a tab looks at its part, and how often it repeats a message that has not changed. */
+/** In ms: how often a tab ticks, and how often it repeats a message that has not changed. */
 const tickMs = 200;
 const repeatMs = 2_000;
 /** Without lessons, only facilitators tick, and only so that a remote can start them. In ms. */
@@ -72,7 +72,7 @@ const noReport: LessonReport = { turn: 0, replica: null, actedBy: null };
 
 const hasItem = ({ run, earlier }: Workshop): boolean => Boolean(run?.item ?? earlier?.run.item);
 
-/** A workshop, and the conductor that it comes from. */
+/** A workshop, and the presenter that it comes from. */
 const keptSchema = v.strictObject({ by: replicaIdSchema, workshop: workshopSchema });
 interface Kept {
   readonly by: MemberId;
@@ -91,7 +91,7 @@ export class RoomLessons implements LessonActions {
   past = $state.raw<readonly LessonRecord[]>([]);
   /** `null` unless this member is a facilitator. */
   conducting = $state.raw<WorkshopController | null>(null);
-  /** Whether this tab conducts, and the name of the facilitator who does. */
+  /** Whether this tab is the presenter, and the presenter's name. */
   isConductor = $state(false);
   conductorName = $state('');
   /** All that a facilitator does to the lessons goes through this. */
@@ -151,7 +151,7 @@ export class RoomLessons implements LessonActions {
     };
   }
 
-  /** A guest runs a group, so a group shows no own questions or sentences. */
+  /** A guest runs a group, so a group shows no custom questions or sentences. */
   get isGroup(): boolean {
     return Boolean(this.#visit.group);
   }
@@ -252,7 +252,7 @@ export class RoomLessons implements LessonActions {
     this.isConductor = conductor === session.id;
     if (!this.#kept) return;
     if (session.roomConfig && !session.facilitators.includes(this.#kept.by)) {
-      // A withdrawn deputy may have written anything. None of it stays on a screen, or is conducted further.
+      // A withdrawn deputy may have written anything. None of it stays on a screen, or keeps running.
       this.#kept = { by: session.founder, workshop: noWorkshop };
       this.conducting?.follow(noWorkshop);
       this.conducting?.followAgenda(null);
@@ -301,7 +301,7 @@ export class RoomLessons implements LessonActions {
     this.#participant = null;
     this.#version = 0;
     this.#visit.session.setSecret(false);
-    // A new bot knows no room config yet, and shares the hall of its tab.
+    // A new bot does not have the room config yet, and shares the hall of its tab.
     if (this.#visit.session.isFacilitator) this.#visit.hall.show({ lesson: null, summary: null });
   }
 

@@ -1,6 +1,6 @@
 /**
- * One member's side of votes in a room. It repeats its vote until the conductor confirms it. A facilitator also keeps
- * the ballots: it counts them while it conducts, and otherwise gets them from the conductor. All of it travels sealed.
+ * One member's side of votes in a room. It repeats its vote until the presenter confirms it. A facilitator also keeps
+ * the ballots: it counts them while it presents, and otherwise receives them from the presenter. All of it is sealed.
  * The votes of the hall go into the same ballots.
  */
 import * as v from 'valibot';
@@ -37,16 +37,16 @@ export class RoomVotes {
   readonly #envelopes: LessonSeals;
   readonly #key: string;
   readonly #onVote: (from: MemberId, vote: Vote) => void;
-  /** This person's last vote, and what a conductor has last confirmed. */
+  /** This person's last vote, and what a presenter has last confirmed. */
   #vote: Vote | null;
   #own = { by: '', votes: noVotes };
   #sent: { readonly vote: Vote | null; readonly at: number } = { vote: null, at: 0 };
-  /** While this tab conducts: the members who must learn their own votes, and the ballots that facilitators have. */
+  /** While this tab presents: the members who must learn their own votes, and the ballots that facilitators have. */
   readonly #untold = new Set<MemberId>();
   readonly #shared = new Map<MemberId, number>();
   #sharedAt = 0;
 
-  /** @param onVote called with each vote that reaches this tab while it conducts */
+  /** @param onVote called with each vote that reaches this tab while it presents */
   constructor(
     visit: RoomHandle,
     envelopes: LessonSeals,

@@ -1,5 +1,5 @@
 /**
- * An agenda has notes and right answers, so the workshop that guests get is without it. The conductor sends it to the
+ * An agenda has notes and right answers, so the workshop that guests get is without it. The presenter sends it to the
  * other facilitators alone, sealed: they show its notes, and can take over.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
@@ -38,7 +38,7 @@ export class SharedAgenda {
     if (sent) this.#sent.set(member, { ...sent, agenda: null });
   }
 
-  /** While this tab conducts: sends what is due. */
+  /** While this tab presents: sends what is due. */
   share(agenda: Agenda): void {
     const { id, facilitators, members, options } = this.#session;
     const now = options.clock.now();

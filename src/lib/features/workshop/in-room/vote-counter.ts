@@ -53,7 +53,7 @@ export class VoteCounter {
     return ownIn(this.#confirmed, id);
   }
 
-  /** Takes other ballots: from the disk or from the facilitator who conducts; without `stored`, none. */
+  /** Takes other ballots: from the disk or from the presenter; without `stored`, none. */
   follow(stored?: StoredBallots): void {
     this.ballots = new Ballots(stored);
     this.#confirmed = { votes: new Map(), scores: null };
@@ -61,7 +61,7 @@ export class VoteCounter {
     void this.#options.write(this.ballots.stored);
   }
 
-  /** While this tab conducts `workshop`: `ms` have passed. */
+  /** While this tab presents `workshop`: `ms` have passed. */
   tick(ms: number, workshop: Workshop): void {
     this.#pauseMs -= ms;
     if (this.#isWriting || this.#pauseMs > 0) return;

@@ -1,4 +1,4 @@
-/** Own questions, own sentences and scenarios as lessons without a cluster, so that the same conductor runs them. */
+/** Custom questions, custom sentences and scenarios as lessons without a cluster, so that the same runner plays them. */
 import { defaultProtocol } from '#protocols/registry.ts';
 import type { Agenda, PlayedItem } from './agenda.ts';
 import type { Lesson, LessonCluster, LessonStep } from './lesson.ts';
@@ -50,7 +50,7 @@ export function itemLesson(id: string, item: PlayedItem): Lesson {
   };
 }
 
-/** `run` as guests may know it: an own question has its right answer and its why only at the end. */
+/** `run` as guests may know it: a custom question has its right answer and its why only at the end. */
 export function withoutAnswer(run: LessonRun): LessonRun {
   if (run.item?.type !== 'question' || run.phase === 'verdict') return run;
   return { ...run, item: { ...run.item, right: null, why: '' } };

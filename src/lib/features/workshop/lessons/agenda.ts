@@ -1,5 +1,5 @@
 /**
- * A lecturer's plan for an hour, as plain data. It is also the format of links, files and the browser's notes. Every
+ * A lecturer's plan for an hour, as plain data. It is also the format of links, files and local storage. Every
  * saved agenda must still open, so nothing in it is renamed.
  * The schema accepts unfinished items, because the editor saves every change: {@link faultOf} says what is missing.
  */
@@ -92,7 +92,7 @@ export type PlayedItem = Frozen<v.InferOutput<typeof playedItemSchema>>;
 
 const isBlank = (written: string): boolean => written.trim() === '';
 
-/** What keeps an own question or sentence from being shown, as a sentence; empty if nothing does. */
+/** What keeps a custom question or sentence from being shown, as a sentence; empty if nothing does. */
 export function faultOf(item: AgendaItem): string {
   if (item.type === 'sentence') return isBlank(item.text) ? 'The sentence is empty.' : '';
   if (item.type !== 'question') return '';

@@ -1,6 +1,6 @@
 /**
- * What a lecturer can tell the tab that conducts. Buttons, keys and the remote all give these commands. The conductor
- * describes its state in a *desk*, and a command names the desk that its sender saw.
+ * The commands that a lecturer sends to the presenter's tab, by buttons, keys or the remote. That tab publishes its
+ * status, and a command carries the version of the status that its sender saw.
  */
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
@@ -10,7 +10,7 @@ import { senders } from '#runtime/room/guard/rule.ts';
 import { agendaSchema } from './agenda.ts';
 
 /**
- * - `next`: what the desk names as next; it starts the countdown of an open vote
+ * - `next`: what the status names as next; it starts the countdown of an open vote
  * - `back`: all screens show the page before, while the lesson waits; `present` ends that
  * - `playAgain`: plays the step on the screens again, in a new cluster
  * - `skip`: ends a running step without its effect
@@ -44,7 +44,7 @@ const commandSchema = v.variant('type', [
 export type LecturerCommand = Frozen<v.InferOutput<typeof commandSchema>>;
 
 const seenSchema = v.strictObject({
-  /** Changes with every command that was obeyed. */
+  /** Changes with every command that was executed. */
   commands: integerSchema,
   /** Changes with the page, also when the lesson goes on by itself. */
   page: textSchema(100),
@@ -73,7 +73,7 @@ export const commandRefusals = {
 export type CommandRefusal = keyof typeof commandRefusals;
 const refusalSchema = v.nullable(v.picklist(Object.keys(commandRefusals) as CommandRefusal[]));
 
-/** What a desk tells of the hall. */
+/** How much of the hall a status contains. */
 export const deskLimits = {
   handsMax: 100,
   writtenMax: latestWritesMax,
@@ -92,7 +92,7 @@ const deskSchema = v.strictObject({
   wait: refusalSchema,
   /** Which other steps are possible. */
   offers: v.pipe(v.array(v.picklist(stepCommands)), v.maxLength(stepCommands.length)),
-  /** Whether the page has stood long enough for them. */
+  /** Whether the page has been shown long enough for them. */
   isSettled: v.boolean(),
   /** What `playAgain` plays, and about how long the room waits for that. */
   again: v.strictObject({ what: v.picklist(['step', 'lesson']), seconds: integerSchema }),
@@ -112,7 +112,7 @@ export type Desk = Frozen<v.InferOutput<typeof deskSchema>>;
 
 const { facilitators } = senders;
 
-/** A command that starts an agenda contains it. The desk goes out at each tick and at each command. */
+/** A command that starts an agenda contains it. The status is sent at each tick and at each command. */
 export const commandMessages = [
   {
     schema: v.strictObject({

@@ -57,7 +57,7 @@ export const patience = {
 export interface ConductorInput {
   /** The people who are here and may answer questions. */
   readonly voters: ReadonlySet<MemberId>;
-  /** `false` while the driver may not have heard from all of them yet, as after a reload. */
+  /** `false` while the driver may not know all of them yet, as after a reload. */
   readonly areVotersKnown: boolean;
   readonly present: readonly MemberId[];
   readonly convicted: readonly MemberId[];
@@ -69,7 +69,7 @@ export interface ConductorInput {
   readonly now: number;
 }
 
-/** Where the conductor counts votes. It outlasts a lesson. */
+/** Where the runner counts votes. It outlasts a lesson. */
 export interface BallotBox {
   readonly ballots: Ballots;
   /** Whether a new question announces that the lecturer may save who answered what. */
@@ -152,7 +152,7 @@ export class Conductor {
     this.run = { ...this.run, epoch };
   }
 
-  /** Files the report of a player. */
+  /** Records the report of a player. */
   onReport(from: MemberId, report: LessonReport): void {
     if (report.turn !== this.run.turn || !this.run.cast.some(({ id }) => id === from)) return;
     const before = this.#reports.get(from)?.replica ?? null;

@@ -50,7 +50,7 @@ export interface LessonCluster {
   readonly pace?: ProfileName;
   readonly bug?: string;
   readonly switches?: readonly string[];
-  /** Gives the cluster a new printer, and each seat a desk. */
+  /** Gives the cluster a new printer, and each seat a print client. */
   readonly printer?: PrinterGuard;
   /** Whether Z takes part, without a seat. */
   readonly hasNewcomer?: true;
@@ -58,7 +58,7 @@ export interface LessonCluster {
   readonly scenario?: string;
 }
 
-/** A step asks its question, lets people act, waits for the effect, and tells the result. */
+/** A step asks its question, lets people act, waits for the effect, and shows the result. */
 export interface LessonStep {
   /** One or two words for the list of steps. */
   readonly title: string;
@@ -108,7 +108,7 @@ export interface Act {
   /** It takes effect only when everybody has pressed. */
   readonly isTogether?: true;
   /**
-   * A secret order. Screens hide the cluster until the question of the next step is closed. Until then a player knows
+   * A secret instruction. Screens hide the cluster until the next question is closed. Until then a player knows
    * only its own role: no action and no text may name another.
    */
   readonly card?: string;
@@ -180,7 +180,7 @@ export interface ReportedReplica extends Omit<
   readonly answer: CommandAnswer | null;
 }
 
-/** What the conductor knows of the cluster. */
+/** The cluster as the lesson runner observes it through the players' reports. */
 export interface Seen extends Readonly<Record<LessonRole, ReportedReplica>> {
   /** Those with a seat. One is missing if only its report holds the step up. */
   readonly all: readonly ReportedReplica[];
@@ -195,16 +195,16 @@ export interface Seen extends Readonly<Record<LessonRole, ReportedReplica>> {
   readonly stillSeconds: number;
   /** Messages for decisions in this step, without heartbeats and elections. */
   readonly messages: number;
-  /** By evidence that the conductor has verified. */
+  /** By evidence that the presenter has verified. */
   readonly convicted: readonly ReportedReplica[];
   readonly isForked: boolean;
-  /** What the printer has, in the conductor's own tab; empty without one. */
+  /** What the printer has, in the presenter's own tab; empty without one. */
   readonly board: PrinterBoard;
   /** The figures of the earlier steps, oldest first. */
   readonly figures: readonly number[];
   /** The events of this step with this name. */
   readonly events: (name: EventName) => readonly Note[];
-  /** The names of a list of ids in an event, as words. */
+  /** The names of a list of ids in an event, as text. */
   readonly names: (ids: readonly MemberId[] | undefined) => string;
 }
 

@@ -1,8 +1,8 @@
 /**
- * What the conductor of a lesson and its participants tell each other. Cut links do not stop these messages.
+ * The messages between the presenter of a lesson and its participants. Cut links do not stop them.
  *
  * No text has a name: it has `{id}` in its place, so that the facilitator can rename or hide a person later.
- * Only the conductor sends sentences. A report has numbers and ids (T6).
+ * Only the presenter sends sentences. A report has numbers and ids (T6).
  */
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
@@ -34,7 +34,7 @@ export const lessonLimits = {
   itemsMax: 24,
   /** In a report: the newest events of this step. */
   notesMax: 64,
-  /** Any number in a report. A sum of such numbers still fits into the conductor's own message. */
+  /** Any number in a report. A sum of such numbers still fits into the presenter's own message. */
   countMax: 1_000_000_000,
   /** A sealed report is padded to this size, so that its length tells nothing. */
   sealedReportBytes: 4_096,
@@ -50,13 +50,13 @@ const { answersMax, stepsMax, itemsMax } = lessonLimits;
 const list = <S extends v.GenericSchema>(item: S, lengthMax: number) =>
   v.pipe(v.array(item), v.maxLength(lengthMax));
 const hex = (digitsMax: number) => v.pipe(textSchema(digitsMax), v.regex(/^[\da-f]*$/));
-/** The output of `Envelopes` for so many bytes: they follow a nonce, and a tag follows them. */
+/** The output of `LessonCipher` for so many bytes: they follow a nonce, and a tag follows them. */
 const sealed = (bytes: number) => hex(2 * (24 + bytes + 16));
 const text = textSchema(1_000);
 const players = list(replicaIdSchema, roles.length);
 type Of<S extends v.GenericSchema> = Frozen<v.InferOutput<S>>;
 
-// From the conductor.
+// From the presenter.
 
 const resultSchema = v.strictObject({
   step: integerSchema,
@@ -65,7 +65,7 @@ const resultSchema = v.strictObject({
   figure: v.exactOptional(integerSchema),
   /** Whose reports say so, and whose report was left out (T4). Empty if the result needs no single report. */
   source: text,
-  /** In a room: ms since 1970, by the conductor's clock. */
+  /** In a room: ms since 1970, by the presenter's clock. */
   at: integerSchema,
   /** The picture of its moment. It is not sent after the next step has begun: see past-scenes.ts. */
   scene: v.exactOptional(sceneSchema),
@@ -102,7 +102,7 @@ const runSchema = v.strictObject({
   phase: v.picklist(phases),
   /** The epoch of this step's cluster; 0: it has yet to be started. */
   epoch: integerSchema,
-  /** While roles are secret, only the conductor has the true ones: see secret-roles.ts. */
+  /** While roles are secret, only the presenter has the true ones: see secret-roles.ts. */
   cast: list(
     v.strictObject({ role: v.picklist(roles), id: replicaIdSchema, isBot: v.boolean() }),
     roles.length,
@@ -146,7 +146,7 @@ export const recordSchema = v.strictObject({
   results: list(resultSchema, stepsMax),
   polls: list(pollSchema, lessonLimits.questionsMax),
 });
-/** What is kept of a lesson that has reached its verdict, or was stopped after a vote. */
+/** The record of a lesson that has reached its verdict, or was stopped after a vote. */
 export type LessonRecord = Of<typeof recordSchema>;
 
 /** The highest scores first. They have names, since only facilitators know the names of the hall. */
@@ -206,7 +206,7 @@ export type LessonProgress = Of<typeof progressSchema>;
 // From a participant.
 
 const count = v.pipe(integerSchema, v.maxValue(lessonLimits.countMax));
-/** A place in the list of the lesson's own words: see report.ts. */
+/** An index into the lesson's string table: see report.ts. */
 const word = count;
 
 /** The events of protocols that lessons ask for. A report has no others. */
@@ -302,7 +302,7 @@ const replicaSchema = v.strictObject({
 });
 export type ReplicaReport = Of<typeof replicaSchema>;
 
-/** What a tab keeps of its part for a reload. */
+/** The state of a participant that its tab saves for a reload. */
 export const memorySchema = v.strictObject({
   turn: integerSchema,
   firstEntry: text,
@@ -320,8 +320,8 @@ export type LessonReport = Of<typeof reportSchema>;
 const { all, facilitators } = senders;
 
 /**
- * `version` names the state of the workshop. The conductor sends that state to whoever reports another version.
- * Versions have no order: the room config says who conducts. A tab looks at its part five times a second.
+ * `version` names the state of the workshop. The presenter sends that state to whoever reports another version.
+ * Versions have no order: the room config names the presenter. A tab ticks five times a second.
  */
 export const lessonMessages = [
   {
@@ -343,7 +343,7 @@ export const lessonMessages = [
     rule: { from: all, kB: 64, rate: [15, 200], travels: 'to one' },
   },
   // These are sealed for their receiver: a `Vote`, `OwnVotes`, and for another facilitator all ballots or the agenda.
-  // A vote and its confirmation go out at most once in a look, and all ballots once a second.
+  // A vote and its confirmation go out at most once in a tick, and all ballots once a second.
   {
     schema: v.strictObject({
       type: v.literal('lessonVote'),

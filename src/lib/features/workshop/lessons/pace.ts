@@ -3,15 +3,15 @@ import type { CommandRefusal, DeskState, LecturerCommand, StepCommand } from './
 import type { LessonProgress, LessonRun } from './messages.ts';
 import { isAsking, mayAskAgain } from './run.ts';
 
-/** A page stands at least this long before a press can end it, in ms. */
+/** A page is shown at least this long before a press can end it, in ms. */
 export const settleMs = 1_500;
 /** The same for a countdown. */
 export const countdownMsMin = 5_000;
 
-/** What the conductor knows when a command comes. */
+/** The state of the presenter's tab when a command arrives. */
 export interface Situation {
   readonly state: DeskState;
-  /** For how many ms `state.page` has not changed. */
+  /** For how many ms `version.page` has not changed. */
   readonly stoodMs: number;
   /** `null` before the lessons, and after them. */
   readonly run: LessonRun | null;
@@ -70,7 +70,7 @@ export function offersOf({ run, progress, earlier }: Situation): readonly StepCo
 export const isHarmless = (type: StepCommand): boolean =>
   type === 'back' || type === 'present' || type === 'showAgain';
 
-/** Why `command` is ignored if its sender saw `seen`; `null` if it is obeyed. */
+/** Why the command is refused if its sender saw `seen`; `null` if it is accepted. */
 export function refusalOf(
   { type }: LecturerCommand,
   seen: DeskState,

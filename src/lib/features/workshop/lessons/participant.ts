@@ -67,7 +67,7 @@ export class Participant {
   readonly #retries = new Retries();
   #run: LessonRun;
   #answers: ReplicaReport['answers'][number][] = [];
-  /** The command of each answer, as a number of `#words`. */
+  /** The command of each answer, as an index into `#strings`. */
   #asked: number[] = [];
   #lockedSince: number | null = null;
   #notes: Note[] = [];
@@ -120,7 +120,7 @@ export class Participant {
     );
   }
 
-  /** A press can be taken back while others have yet to act, unless it has given a command, an input or an order to its desk. */
+  /** A press can be taken back while others have yet to act, unless it has sent a command, an input or a print action. */
   get mayUndo(): boolean {
     const isSent =
       this.#isPerformed &&

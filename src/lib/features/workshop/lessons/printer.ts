@@ -1,4 +1,4 @@
-/** What the lessons about the printer ask of the desks, and read from the printer's board. */
+/** Helpers for the lessons about the printer: actions of print clients, and queries of the printer's board. */
 import type { DeskOrder } from '#features/printer/device/messages.ts';
 import type { LessonAction, ReportedReplica, Seen } from './lesson.ts';
 import { mention } from './run.ts';

@@ -66,7 +66,7 @@ export const publicViewSchema = v.strictObject({
   scene: v.nullable(sceneSchema),
   /** `null` except at a result. */
   replay: v.nullable(replaySchema),
-  /** The field's words that the lesson has said so far. A wall shows no number of any other. */
+  /** The field's terms that the lesson has said so far. A wall shows no number of any other. */
   said: v.optional(list(v.picklist(jargon), jargon.length)),
   /** What happens now, or what has happened. */
   caption: text,
@@ -120,7 +120,7 @@ function beginningOf(own: string): string {
     : own;
 }
 
-/** What the end of a workshop shows of `record`. An own question is its own title. */
+/** What the end of a workshop shows of `record`. A custom question is its own title. */
 export const shownVerdict = ({ title, verdict, polls, isOwnText }: LessonRecord) =>
   isOwnText
     ? { title: beginningOf(polls[0]?.text ?? title), verdict: beginningOf(verdict), isOwnText }
@@ -129,7 +129,7 @@ export const shownVerdict = ({ title, verdict, polls, isOwnText }: LessonRecord)
 /** One person's answer to the question or the poll on the screen. */
 export interface OwnAnswer {
   readonly chosen: number | null;
-  /** Whether the conductor has counted and stored `chosen`. */
+  /** Whether the presenter has counted and stored `chosen`. */
   readonly isCounted: boolean;
   /** `null` until the poll has a right answer, and without an answer of this person. */
   readonly isRight: boolean | null;
@@ -138,7 +138,7 @@ export interface OwnAnswer {
 }
 
 /**
- * @param own what the conductor has last told this person
+ * @param own what the presenter has last confirmed to this person
  * @param sent the last vote that this person has sent
  */
 export function ownAnswer(

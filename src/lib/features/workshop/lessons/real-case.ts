@@ -1,4 +1,4 @@
-/** What a lesson stands for in the world. The hall gets it from the conductor, so it has a schema. */
+/** What a lesson stands for in the world. The hall gets it from the presenter, so it has a schema. */
 import * as v from 'valibot';
 import { textSchema, type Frozen } from '#protocols/shared/contract/summary.ts';
 

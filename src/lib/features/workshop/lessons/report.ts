@@ -1,6 +1,6 @@
 /**
  * A replica's state as numbers, and back. People can write any value, and a console can report any. So a report only
- * points into a list of words that the lesson's file gives, and no foreign text can get into a result (T6).
+ * points into a table of the strings in the lesson's file, and no foreign text can get into a result (T6).
  */
 import { isMemberId, type MemberId } from '#protocols/shared/contract/ids.ts';
 import type { EntrySummary } from '#protocols/shared/contract/summary.ts';
@@ -134,7 +134,7 @@ export function noteOn(event: ProtocolEvent): Note | null {
   };
 }
 
-/** A report in the lesson's words. */
+/** A report with the lesson's strings in the place of their indexes. */
 export function replicaFrom(report: ReplicaReport, name: string, words: Words): ReportedReplica {
   const answers = report.answers.map(
     (one) => one && { ...one, value: one.value === null ? null : words.at(one.value) },

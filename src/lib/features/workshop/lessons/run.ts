@@ -33,7 +33,7 @@ export const isSecret = (step: LessonStep | undefined): boolean =>
 export const hasCards = ({ steps }: Lesson): boolean => steps.some(isSecret);
 /** A lesson that plays a scenario chooses the fate of single messages, which only the simulator can. */
 export const isForRooms = ({ steps }: Lesson): boolean => !steps[0].cluster.scenario;
-/** An own question, an own sentence and a scenario have none. */
+/** A custom question, a custom sentence and a scenario have none. */
 export const hasCluster = ({ steps }: Lesson): boolean => steps[0].cluster.seats > 0;
 export const isOwnText = ({ item }: LessonRun): boolean => item !== undefined && 'text' in item;
 export const isAsking = ({ phase }: LessonRun): boolean => phase === 'ask' || phase === 'voted';

@@ -1,4 +1,4 @@
-/** Measures how long the steps of a lesson wait for their cluster. So the room can be told how long a replay takes. */
+/** Measures how long the steps of a lesson wait for their cluster. So screens can say how long a replay takes. */
 import type { Lesson } from './lesson.ts';
 import type { LessonRun } from './messages.ts';
 import { clusterStep, hasCards, hasCluster } from './run.ts';

@@ -37,7 +37,7 @@ export function answering(
       for (const share of job.shares) if (given.signers.includes(share.signer)) refused(share);
     }
     if (given.type !== 'decrypted') return given;
-    // No intake has seen these requests.
+    // These requests have not passed an `InboundVerifier`.
     const checks = given.batch.map((request) => verifier.verifyRequest(request));
     const judge = (good: readonly unknown[]) =>
       good.every(Boolean) ? given : { ...given, batch: [] };

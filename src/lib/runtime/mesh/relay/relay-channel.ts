@@ -1,6 +1,6 @@
 /**
  * A channel through a relay. At most {@link meshLimits.relayWindowBytes} are in flight: the other end acknowledges what
- * it has received, so that one slow pair fills neither the server nor this tab's line to it.
+ * it has received, so that one slow pair fills neither the server nor this tab's connection to it.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
@@ -111,7 +111,7 @@ export class RelayChannel implements Channel {
     }
   }
 
-  /** Ends the channel without telling the other end. */
+  /** Ends the channel without notifying the other end. */
   fail(why: string): void {
     if (this.#state === 'closed') return;
     const wasOpen = this.#state === 'open';

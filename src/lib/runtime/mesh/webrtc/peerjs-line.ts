@@ -2,7 +2,7 @@
  * An id that this tab holds at a PeerServer, to make and receive calls. The server names the sender of each message,
  * and passes everything on unread. So messages are checked here before PeerJS acts on them.
  *
- * If the server is lost, the line ends, but the channels dialled over it stay open.
+ * If the server is lost, this connection ends, but the channels dialled over it stay open.
  */
 import type { Peer } from 'peerjs';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
@@ -243,7 +243,7 @@ export class PeerLine {
     else if (type === 'server-error' || type === 'invalid-key') {
       this.#claimed({ ok: false, taken: false, why: refused });
     } else return;
-    // The claim has been answered. Only the end of the line follows.
+    // The claim has been answered. Only the end of the connection follows.
     this.#claimed = () => undefined;
   }
 

@@ -21,7 +21,7 @@ export class SimplePeerSource implements ChannelSource {
   #opened: (channel: Channel) => void = () => undefined;
   #failed: (peer: MemberId, why: string) => void = () => undefined;
   #dialRequested: (peer: MemberId) => void = () => undefined;
-  /** When an introduction with each peer last made progress; `#lastStep`: with any peer. */
+  /** When a negotiation with each peer last made progress; `#lastStep`: with any peer. */
   #steps = new MemberMap<number>();
   #lastStep = -Infinity;
   #stop: readonly (() => void)[];

@@ -1,6 +1,6 @@
 /**
  * Who follows the protocol in the running epoch: what people declare about their own replicas, what evidence proves,
- * and the lies that this tab's replica is told to tell. A declaration convicts nobody, and evidence needs no
+ * and the lies that this tab's replica is set to tell. A declaration convicts nobody, and evidence needs no
  * declaration.
  */
 import { declaredLies, ownLieId, type Behaviour } from '#protocols/shared/checking/behaviour.ts';
@@ -65,7 +65,7 @@ export class RoomForensics {
   cases: EvidenceArchive | null = null;
   /** Lies of this tab's replica, the newest last. */
   lies: readonly NumberedLie[] = [];
-  /** How this tab's replica is told to lie. Others may know less: see `declaredLies`. */
+  /** How this tab's replica is set to lie. Others may know less: see `declaredLies`. */
   lying: readonly Behaviour[] = [];
   /** The last lie that this tab's person has written in this epoch, also if it has ended. */
   ownLie: OwnLieReport | null = null;
@@ -142,7 +142,7 @@ export class RoomForensics {
     return this.lying.length > 0;
   }
 
-  /** Makes this tab's replica lie in these ways, and tells everybody. With none it is honest again. */
+  /** Makes this tab's replica lie in these ways, and broadcasts that. With none it is honest again. */
   behave(behaviours: readonly Behaviour[]): void {
     const machine = this.#run?.machine;
     if (!machine) return;
@@ -187,7 +187,7 @@ export class RoomForensics {
     this.behave([...others, twin]);
   }
 
-  /** This tab's disk is about to be deleted. Resolves when everybody who has a link has been told. */
+  /** This tab's disk is about to be deleted. Resolves when that is sent to everybody who has a link. */
   async loseDisk(): Promise<void> {
     const { signer, platform } = this.#options;
     if (!this.#run) return;
@@ -257,7 +257,7 @@ export class RoomForensics {
     }
   }
 
-  /** What latecomers must hear. */
+  /** The messages that a latecomer needs. */
   known(): readonly RoomMessage[] {
     const run = this.#run;
     if (!run) return [];
@@ -265,7 +265,10 @@ export class RoomForensics {
     return [...own, ...this.#lostDisks, ...(this.cases?.known() ?? [])];
   }
 
-  /** A transcript of the epoch: lines of JSON for `npm run synod -- verify`. `null` in protocols without signed statements. */
+  /**
+   * A transcript of the epoch: lines of JSON for `npm run synod -- verify`. `null` in protocols without signed
+   * statements.
+   */
   async transcript(signed: SignedRoomConfig): Promise<string | null> {
     const run = this.#run;
     const { cases } = this;
@@ -307,12 +310,14 @@ export class RoomForensics {
     return { type: 'declared', cluster, behaviours, lostWrites };
   }
 
-  /** Everybody who learns of a lost disk forwards the news. Resolves to what is wrong with it, `null` if nothing is. */
+  /**
+   * Everybody who learns of a lost disk forwards the message. Resolves to what is wrong with it, `null` if nothing is.
+   */
   async #onLostDisk(lost: DiskLost): Promise<string | null> {
     if (this.#lostDisks.some(({ publicKey }) => publicKey === lost.publicKey)) return null;
     const from = await whoseDisk(lost, this.#options.platform.crypto.verify);
     if (from === null) return 'a lost disk with a false signature';
-    // Another epoch may have begun, or somebody else told it meanwhile.
+    // Another epoch may have begun, or somebody else sent it meanwhile.
     const isOurs = lost.cluster === this.#run?.setting.cluster;
     const isMember = this.#run?.membership.members.includes(from) ?? false;
     if (!isOurs || !isMember || this.declarationOf(from).lostDisk) return null;

@@ -10,7 +10,7 @@ import type { Clock } from '#runtime/tab/clock.ts';
 export const abandonedAfterMs = 20_000;
 /** In a room with a relay tree, each facilitator writes to all every five seconds. This allows for one loss, in ms. */
 const relayedSilenceMs = 12_000;
-/** A longer pause between two looks, in ms, means that this tab was frozen: it must hear everybody again. */
+/** A longer pause between two ticks, in ms, means that this tab was frozen: it must hear everybody again. */
 const standstillMs = 5_000;
 
 export interface AttendanceOptions {

@@ -1,5 +1,5 @@
 /**
- * Keeps the room config that outranks all others: accepts room configs from anyone, checks their signatures and stores the
+ * Holds the room config that outranks all others: accepts configs from anyone, checks their signatures and stores the
  * newest. A facilitator's tab also writes the next one. The rules are those of signaling/rules/authority.ts.
  */
 import * as v from 'valibot';
@@ -42,8 +42,8 @@ const recordKey = (room: string): string => `config/${room}`;
 export const repeatedWithinMs = 60_000;
 
 /**
- * An order that begins an epoch skips this many numbers. Otherwise a facilitator who gives a few orders without a network
- * would outrank it later, and undo an epoch that has writes.
+ * A change that begins an epoch skips this many numbers. Otherwise a facilitator who makes a few changes without a
+ * network would outrank it later, and undo an epoch that has writes.
  */
 const epochStep = 1_000;
 
@@ -60,9 +60,9 @@ export interface RoomConfigStoreOptions {
   readonly adopted: (news: Adopted) => void;
 }
 
-/** The room config that this tab follows from now on, with its order. */
+/** The room config that this tab follows from now on, with its signed policy. */
 export interface Adopted extends SignedRoomConfig {
-  /** The room config and the order that it followed until now; both `null` if it did not know the room. */
+  /** The config and the policy that it followed until now; both `null` if it did not know the room. */
   readonly before: RoomConfig | null;
   readonly orderBefore: SignedOrder | null;
 }
@@ -79,20 +79,20 @@ type Change<T> = (before: T) => Partial<T>;
 
 interface OwnChange {
   readonly change: Change<Terms>;
-  /** When the person asked for it, by the keeper's clock. */
+  /** When the person asked for it, by this store's clock. */
   readonly at: number;
 }
 
 export class RoomConfigStore {
   readonly #options: RoomConfigStoreOptions;
   #newest: SignedRoomConfig | null = null;
-  /** The last room config passed to `adopted`. A room config that is replaced while it is being stored is never passed. */
+  /** The last config passed to `adopted`. One that is replaced while it is being stored is never passed. */
   #adopted: SignedRoomConfig | null = null;
   /** The newest delegation that came without a room config. */
   #announced: Delegation | null = null;
   /** This tab's recent changes, each with its count in {@link RoomConfig.changes}. */
   #recent: readonly (OwnChange & { readonly count: number })[] = [];
-  /** Orders are written one after the other: each builds on the one before. */
+  /** Changes are written one after the other: each builds on the one before. */
   readonly #writing = new SerialQueue();
 
   constructor(options: RoomConfigStoreOptions) {
@@ -134,15 +134,15 @@ export class RoomConfigStore {
   }
 
   /**
-   * Takes a delegation that came without its room config, if the founder signed it. From now on no order of a deputy whom
-   * it has withdrawn is followed, even if that deputy is the only member that this tab hears.
+   * Takes a delegation that came without its room config, if the founder signed it. From now on no policy of a deputy
+   * whom it has withdrawn is followed, even if that deputy is the only member that this tab hears.
    */
   async hearOf(delegation: Delegation): Promise<void> {
     if (!(await isDelegationOf(delegation, this.#options))) return;
     if (delegation.edition > (this.#announced?.edition ?? 0)) this.#announced = delegation;
   }
 
-  /** Whether `order`, which came without its room config, is signed and is not older than the one that this tab follows. */
+  /** Whether a policy that came without its config is signed and is not older than the one that this tab follows. */
   async believes(order: SignedOrder): Promise<boolean> {
     if (this.#newest && outranks(this.#newest.order, order)) return false;
     return (await signedOrderProblem(order, this.#options)) === null;
@@ -160,12 +160,15 @@ export class RoomConfigStore {
     return this.#change(({ door }) => ({ door: change(door) }));
   }
 
-  /** Facilitators only: changes both in one order, so that no tab sees one change without the other. */
+  /** Facilitators only: changes both in one update, so that no tab sees one change without the other. */
   orderWithDoor(change: Change<RoomConfigAndDoor>): Promise<void> {
     return this.#change(change);
   }
 
-  /** Founder only: changes the list of deputies, and the room config in the same order. Does nothing if the list would be too long. */
+  /**
+   * Founder only: changes the list of deputies, and the config in the same update. Does nothing if the list would be
+   * too long.
+   */
   async delegate(
     change: (before: readonly MemberId[]) => readonly MemberId[],
     changeRoomConfig: Change<RoomConfig> = () => ({}),
@@ -188,7 +191,7 @@ export class RoomConfigStore {
     return this.#writing.run(() => this.#write({ change, at }));
   }
 
-  /** Two facilitators may build on the same room config. Only one of their room configs holds, so the other writes again. */
+  /** Two facilitators may build on the same config. Only one of their results holds, so the other writes again. */
   async #repeatLost(): Promise<void> {
     const { seat, clock } = this.#options;
     const kept = this.#newest ? countOf(this.#newest.roomConfig, seat.id) : 0;
@@ -226,7 +229,7 @@ export class RoomConfigStore {
     await this.#adopt(signed);
   }
 
-  /** The rank of the order after `last`. `null`: this edition has no number left, and this is not the founder's tab. */
+  /** The rank of the policy after `last`. `null`: this edition has no number left, and this is not the founder's tab. */
   async #rankAfter(
     last: SignedOrder | null,
     deputies: readonly MemberId[],

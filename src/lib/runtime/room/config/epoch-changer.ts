@@ -1,7 +1,7 @@
 /**
  * Takes a room from one epoch to the next. An epoch that carries the state must wait until the running cluster has
- * committed a `stop`, which can take any time and cannot be withdrawn. So the order is first written into the room config,
- * as `next`, and every facilitator's tab that sees it there carries it out. All of them sign the same genesis.
+ * committed a `stop`, which can take any time and cannot be withdrawn. So the order is first written into the room
+ * config, as `next`, and every facilitator's tab that sees it there carries it out. All of them sign the same genesis.
  */
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
@@ -115,7 +115,7 @@ export class EpochChanger {
     const { roomConfig, isFacilitator } = this.#session;
     const newest = roomConfig?.next?.draft ?? roomConfig?.genesis?.genesis;
     if (newest && isSamePlan(newest, draft)) return { ok: true };
-    // The order waits, or it has lost against another room config and the keeper repeats it.
+    // The order waits, or it has lost against another config and the config store repeats it.
     if (roomConfig && isFacilitator && hasGenesis(roomConfig, running)) return { ok: true };
     return { ok: false, error: notStarted };
   }
@@ -186,8 +186,8 @@ export class EpochChanger {
   }
 
   /**
-   * The epoch has ended and none waits: its order was lost with a room config, such as that of a deputy who was withdrawn
-   * at that moment. The room goes on as it was, in a new epoch.
+   * The epoch has ended and none waits: its order was lost with a room config, such as that of a deputy who was
+   * withdrawn at that moment. The room goes on as it was, in a new epoch.
    */
   #carryOn({ genesis, membership }: EpochRun): void {
     const { roomConfig } = this.#session;

@@ -1,4 +1,7 @@
-/** How orders change the epoch that waits in a room config. The keeper may repeat a change, so these have no effects. */
+/**
+ * How orders change the epoch that waits in a room config. The config store may repeat a change, so these have no
+ * effects.
+ */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { protocolNamed } from '#protocols/registry.ts';

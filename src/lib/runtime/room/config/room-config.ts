@@ -1,7 +1,7 @@
 /**
- * The room's config: everything that the facilitators have ordered, as one statement. Each order signs a new room config.
+ * The room's config: everything that the facilitators have ordered, as one statement. Each order signs a new version.
  * Members follow the newest one and pass it on to everybody they meet. So no order can get lost, and a latecomer needs
- * only one message. The order proves its signer's right, and says who may enter (signaling/rules/authority.ts).
+ * only one message. Its signed policy proves the signer's right, and says who may enter (signaling/rules/authority.ts).
  */
 import { isAcceptableKey, memberIdOf } from '#protocols/shared/contract/keys.ts';
 import type { HelloSigner } from '#runtime/mesh/hello.ts';
@@ -101,7 +101,7 @@ const roomConfigEntries = {
   /** Whether the tabs record what their replicas do. */
   recorded: v.boolean(),
   /**
-   * The facilitator who conducts lessons; `null`: the screens show none. A latecomer must know this at once, because a
+   * The facilitator who presents lessons; `null`: the screens show none. A latecomer must know this at once, because a
    * lesson may hide the cluster.
    */
   conductor: v.nullable(replicaIdSchema),
@@ -212,7 +212,7 @@ export async function isDelegationOf(delegation: Delegation, room: RoomChecker):
   return isSigned({ publicKey, text: delegationText(delegation), signature }, room);
 }
 
-/** Why `order` does not hold in this room, in words, or `null`. Costs at most two signature checks. */
+/** Why the policy does not hold in this room, in words, or `null`. Costs at most two signature checks. */
 export async function signedOrderProblem(
   order: SignedOrder,
   room: RoomChecker,
@@ -226,7 +226,7 @@ export async function signedOrderProblem(
 }
 
 /**
- * Why `signed` does not hold in this room, in words, or `null`. Only a facilitator can cause the dear checks of a
+ * Why `signed` does not hold in this room, in words, or `null`. Only a facilitator can cause the costly checks of a
  * roster. `known`: a room config that has passed them.
  */
 export async function roomConfigProblem(

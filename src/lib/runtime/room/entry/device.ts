@@ -1,4 +1,4 @@
-/** What devices tell each other before the first epoch: what they can do, and what they measured. */
+/** What devices report to each other before the first epoch: what they can do, and what they measured. */
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';

@@ -1,6 +1,6 @@
 /**
- * The door as a facilitator's tab keeps it: the list of guests, who waits, and the orders about them. It also shows the
- * signaling server each order that changes the door or the deputies, and tells it who has made a link.
+ * Controls the door from a facilitator's tab: the list of guests, who waits, and who is admitted. It also sends the
+ * signaling server each policy that changes the door or the deputies, and reports who has made a link.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import {
@@ -28,13 +28,13 @@ export type DoorLine = Pick<SignalingClient, 'connected' | 'on' | 'carry' | 'rep
 
 /** How often the list and the server are brought up to date, in ms. */
 const lookMs = 1_000;
-/** Below the server's limit, so that it drops no order. Orders that come faster are shown as one: the newest. */
+/** Below the server's limit, so that it drops no policy. Of policies that come faster, only the newest is sent. */
 const carryRate = {
   burst: rates.entriesPerSocket.burst - 4,
   perSecond: rates.entriesPerSocket.perSecond * 0.8,
 };
 
-/** The part of an order that matters to the server. */
+/** The part of a policy that matters to the server. */
 const termsOf = ({ delegation, door }: SignedOrder): string =>
   JSON.stringify([delegation.edition, door]);
 
@@ -46,7 +46,7 @@ export class DoorKeeper {
   readonly #list: GuestList;
   readonly #waiting = new Map<string, Applicant>();
   readonly #carries: Bucket;
-  /** What the server has been told over this connection. */
+  /** What was last sent to the server over this connection. */
   #told = { terms: '', linked: '' };
   #lastRemoved: readonly MemberId[] = [];
   readonly #listeners = new Set<() => void>();

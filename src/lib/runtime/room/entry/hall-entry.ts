@@ -1,4 +1,4 @@
-/** Keeps a tab in the hall of a room: with one line to the server, and without links or workers. */
+/** Keeps a tab in the hall of a room: with one connection to the server, and without links or workers. */
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { admissionOf } from '#signaling/rules/authority.ts';
@@ -12,10 +12,10 @@ import { overWebSocket } from './signaling-line.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
 import { repeat } from '#runtime/tab/clock.ts';
 
-/** How often a visible tab looks whether it has slept, in ms. */
+/** How often a visible tab checks whether it has slept, in ms. */
 const lookMs = 2_000;
 
-/** A guest's stay in the hall of a room. */
+/** A guest's handle to the hall of a room. */
 export interface HallHandle<View extends HallContent> {
   readonly code: string;
   readonly founder: MemberId;
@@ -26,7 +26,7 @@ export interface HallHandle<View extends HallContent> {
 /** What a tab reports on either side of a room. */
 export type EntryEvent<View extends HallContent> =
   | EnterNews
-  /** This tab is a guest in the hall. Sent once for each stay there. */
+  /** This tab is a guest in the hall. Sent each time it enters the hall. */
   | { readonly type: 'inHall'; readonly visit: HallHandle<View> };
 
 export interface HallEntryOptions<View extends HallContent> extends Omit<
@@ -97,7 +97,7 @@ export class HallEntry<View extends HallContent> {
     });
   }
 
-  /** After a sleep, the line may be dead without any sign of it. So a tab that is visible again replaces it. */
+  /** After a sleep, the connection may be dead without any sign of it. So a tab that is visible again replaces it. */
   report(): void {
     if (this.#options.tab().presence !== 'visible') return;
     const now = this.#options.platform.clock.wallClock();
@@ -105,17 +105,17 @@ export class HallEntry<View extends HallContent> {
     this.#seenAt = now;
   }
 
-  /** Replaces the line unless it answers soon. */
+  /** Replaces the connection unless it answers soon. */
   probe(): void {
     this.#signaling.probe();
   }
 
-  /** Replaces the line. */
+  /** Replaces the connection. */
   restart(): void {
     this.#signaling.reopen();
   }
 
-  /** Hangs up, and keeps the place in the room. */
+  /** Closes the connection, and keeps the place in the room. */
   vanish(): void {
     this.#isClosed = true;
     this.#stopLooking();

@@ -1,4 +1,4 @@
-/** Gives the hall (lib/runtime/hall) its place in a member's tab: who hosts it, its names, and its way into the cluster. */
+/** Runs the hall (lib/runtime/hall) in a member's tab: who hosts it, its names, and its writes to the cluster. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { HallHost } from '#runtime/hall/host.ts';
 import type { HallLine } from '#runtime/hall/line.ts';
@@ -11,7 +11,7 @@ import type { RoomHandle } from './room-entry.ts';
 /** The newest texts of removed guests that one order hides. More would push older orders out of the room config. */
 const hiddenAtOnceMax = 128;
 
-/** A hall that was just closed has guests until the server has the order. That takes less than this, in ms. */
+/** A hall that was just closed has guests until the server has the policy. That takes less than this, in ms. */
 const overflowMs = 4_000;
 
 /** The hall of this session. It runs until the session's clock is closed. */
@@ -51,7 +51,7 @@ export function hallOf(session: RoomSession, facilitator: Facilitator, line: Hal
   return hall;
 }
 
-/** The host is the first of these who is here: the conductor, the founder, the deputies. `null`: it is another tab. */
+/** The host is the first of these who is here: the presenter, the founder, the deputies. `null`: it is another tab. */
 function rankOf({ id, conductor, facilitators, attendance }: RoomSession): number | null {
   const ranks = [conductor, ...facilitators];
   const rank = ranks.findIndex((one) => one !== null && attendance.isHere(one));
@@ -65,7 +65,7 @@ function submit({ id, run, moderation }: RoomSession, put: HallPut, writer: Memb
   return run.submit({ op: 'put', ...put });
 }
 
-/** Gives the orders that guests of the hall cause: it opens for those who found no place, and lets a second device pair. */
+/** Opens the hall for guests who found no place, and promotes a guest who is a second device, so that it can pair. */
 export function keepHallDoor({
   session,
   hall,

@@ -1,4 +1,4 @@
-/** Brings guests from the hall to the members, so that they can get a seat. */
+/** Promotes guests of the hall to members, so that they can get a seat. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { RoomSession } from '../session.ts';
 import { hasLinked } from './guest-list.ts';

@@ -1,7 +1,7 @@
 /**
- * Connects through a PeerServer, without a server of ours. Each tab holds a place of its room there, the lowest that is
- * free, and keeps it over reloads by its token. Place 0 is for signaling: the first tab that claims it hosts signaling
- * for all (signaling-host.ts). When that tab goes, the others find the place free, and the first to claim it takes
+ * Connects through a PeerServer, without a server of ours. Each tab holds a slot of its room there, the lowest that is
+ * free, and keeps it over reloads by its token. Slot 0 is for signaling: the first tab that claims it hosts signaling
+ * for all (signaling-host.ts). When that tab goes, the others find the slot free, and the first to claim it takes
  * over.
  */
 import { sha256 } from '@noble/hashes/sha2.js';
@@ -52,7 +52,7 @@ const hostSilent = 'No tab of this room answers newcomers.';
 export class PeerServerConnector implements Connector, Exchange {
   readonly #options: PeerServerConnectorOptions;
   readonly #token: string;
-  /** Places of the others, as the signaling server announces them. */
+  /** Slots of the others, as the signaling server announces them. */
   readonly #places = new Map<MemberId, number>();
   #code = '';
   #line: PeerLine | null = null;
@@ -141,7 +141,7 @@ export class PeerServerConnector implements Connector, Exchange {
     else this.#dial(line, entry, attempt);
   }
 
-  /** Takes a place for this tab: the one it had, else the lowest that is free. `taken`: none is free. */
+  /** Takes a slot for this tab: the one it had, else the lowest that is free. `taken`: none is free. */
   #stand(): Promise<PeerIdOutcome> {
     this.#claiming ??= this.#findPlace().finally(() => (this.#claiming = null));
     return this.#claiming;
@@ -172,7 +172,7 @@ export class PeerServerConnector implements Connector, Exchange {
       (from, { member }) => this.#isAt(member, slotOf(from)) && this.#takes(member),
       (call) => this.#called(call),
     );
-    // Reconnect to signaling from the next place, so that the others learn of it.
+    // Reconnect to signaling from the next slot, so that the others learn of it.
     line.onLost((why) => this.#current?.end(why));
     await this.#options.seat.put(slotRecord(this.#code), slot);
   }
@@ -222,7 +222,7 @@ export class PeerServerConnector implements Connector, Exchange {
 const bytesOf = (message: string | Bytes): Bytes =>
   typeof message === 'string' ? (utf8ToBytes(message) as Bytes) : message;
 
-/** One attempt to reach the signaling server, and then the line to it. */
+/** One attempt to reach the signaling server, and then the connection to it. */
 class Attempt implements SignalingLine, SignalingLineEvents {
   #line: SignalingLine | null = null;
   #over = false;

@@ -46,7 +46,7 @@ export interface DiskFinding {
 const serverMs = 5_000;
 const clockMs = 2_000;
 
-/** Calls `tell` with all findings so far, after each test. `url`: address of the signaling server. */
+/** Reports all results so far, after each test. `url`: address of the signaling server. */
 export async function preflight(
   url: string,
   tell: (findings: PreflightFindings) => void,

@@ -1,5 +1,5 @@
 /**
- * A tab in its room, as a member or as a guest in the hall. When the room moves it, the tab hangs up and enters again
+ * A tab in its room, as a member or as a guest in the hall. When the room moves it, the tab disconnects and enters again
  * from the other side, with the same seat. The code of members loads only for members.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
@@ -38,7 +38,7 @@ export class RoomConnection<View extends HallContent = HallContent> {
     this.#tell = tell;
   }
 
-  /** What follows the life of the tab; `null` while the tab moves. */
+  /** The part that follows the tab's lifecycle; `null` while the tab moves. */
   get side(): Pick<TabSession, 'report' | 'probe' | 'restart' | 'vanish'> | null {
     return this.#side;
   }

@@ -61,7 +61,7 @@ export type EnterNews =
   /** The room of `founder` has this tab on its other side. Nothing more comes from this one. */
   | { readonly type: 'moved'; readonly to: 'hall' | 'members'; readonly founder: MemberId }
   | { readonly type: 'signaling'; readonly state: SignalingState }
-  /** A signed order keeps this member out. */
+  /** A signed policy keeps this member out. */
   | { readonly type: 'removed' | 'locked' }
   /** A request to the signaling server failed; `why` is a sentence. */
   | { readonly type: 'failed'; readonly why: string }
@@ -74,13 +74,13 @@ export interface RoomHandle {
   readonly session: RoomSession;
   readonly facilitator: Facilitator;
   readonly door: DoorKeeper;
-  /** The guests without links. A bot's visit has the hall of its tab. */
+  /** The guests without links. A bot's handle has the hall of its tab. */
   readonly hall: HallHost;
   /** Only a room at a server of ours can open its hall. */
   readonly via: Rendezvous['via'];
   /** The group that this room belongs to; `null` for any other room. */
   readonly group: GroupPlace | null;
-  /** For a visit in the room of a group: the visit in the big room, which goes on. Otherwise `null`. */
+  /** In the room of a group: the handle of the big room, which stays open. Otherwise `null`. */
   readonly home: RoomHandle | null;
   /** The bots of this tab. */
   readonly bots: Bots;
@@ -180,7 +180,7 @@ export class RoomEntry {
     });
   }
 
-  /** What this tab knows of the room before signaling answers: from an earlier visit, or from the draw of groups. */
+  /** What this tab knows of the room before signaling answers: from an earlier page load, or from the draw of groups. */
   async #known(code: string): Promise<Pick<RoomRecord, 'facilitator' | 'wantsSeat'> | null> {
     const { seat, group, wantsSeat } = this.#options;
     const drawn = group && { facilitator: runnerOf(group.group).id, wantsSeat };
@@ -207,18 +207,21 @@ export class RoomEntry {
     return this.#isMeant(id) && (this.#visit?.session.relays.wants(id) ?? true);
   }
 
-  /** Tells everybody how smoothly this tab runs. */
+  /** Broadcasts this tab's lag. */
   report(): void {
     this.#visit?.session.reporter.report();
   }
 
-  /** Replaces links, and the line to the signaling server, if they do not answer at once. */
+  /** Replaces links, and the connection to the signaling server, if they do not answer at once. */
   probe(): void {
     this.#signaling.probe();
     this.#mesh?.restart('unless it lives');
   }
 
-  /** The network has changed: replaces everything, the line to the signaling server first, since new links need it. */
+  /**
+   * The network has changed: replaces everything, the connection to the signaling server first, since new links need
+   * it.
+   */
   restart(): void {
     if (this.#restart.state === 'due') return;
     const wait = Math.max(0, this.#restart.at + restartEveryMs - this.#clock.now());
@@ -229,7 +232,7 @@ export class RoomEntry {
     }, wait);
   }
 
-  /** The page is closing: tells everybody at once. The signaling server sees the line close. */
+  /** The page is closing: notifies everybody at once. The signaling server sees the connection close. */
   vanish(): void {
     const reason = 'its tab was closed or reloaded';
     this.#bots.vanish(reason);
@@ -300,25 +303,25 @@ export class RoomEntry {
     });
   }
 
-  /** The server keeps this member out. That counts only with a signed order that is no older than this tab's. */
+  /** The server keeps this member out. That counts only with a signed policy that is no older than this tab's. */
   async #keptOut(order: SignedOrder): Promise<void> {
     if (!(await this.#visit?.session.configStore.believes(order))) return;
     const type = admissionOf(order, this.#options.seat.id);
     if (type === 'removed' || type === 'locked') this.#tell({ type });
   }
 
-  /** The server's word alone ends no link: a member who has one waits for the signed order. */
+  /** The server's word alone ends no link: a member who has one waits for the signed policy. */
   #followIntoHall(): void {
     const founder = this.#hallOf;
     if (!founder || this.#options.rendezvous.via !== 'server') return;
     const session = this.#visit?.session;
-    // Without any order it has only met other newcomers, and has nothing to lose.
+    // Without any policy it has only met other newcomers, and has nothing to lose.
     const isLinked = session?.order && this.#mesh?.links().some(({ state }) => state === 'up');
     const stays = session && !session.isInHall(session.id) && (isLinked || founder === session.id);
     if (!stays) this.#tell({ type: 'moved', to: 'hall', founder });
   }
 
-  /** The server has shown the order, which none of this member's links may have brought. */
+  /** The server has shown the policy, which none of this member's links may have brought. */
   async #sentToHall(order: SignedOrder): Promise<void> {
     if (!isInHall(order, this.#options.seat.id)) return;
     if (!(await this.#visit?.session.configStore.believes(order))) return;
@@ -326,7 +329,7 @@ export class RoomEntry {
   }
 
   #onOrder({ order, orderBefore }: Adopted): void {
-    // The server may announce a newcomer before the order that admits it has come here.
+    // The server may announce a newcomer before the policy that admits it has come here.
     for (const id of this.#present.keys()) {
       if (!isMemberBy(orderBefore, id)) this.#meet(id);
     }

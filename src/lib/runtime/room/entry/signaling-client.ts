@@ -1,6 +1,7 @@
 /**
- * The tab's line to the signaling server: enters a room, proves this member's key, and reconnects. Newcomers need it.
- * The server is not believed about authority: it cannot change the founder, and its refusals put nobody out of a room.
+ * The tab's connection to the signaling server: enters a room, proves this member's key, and reconnects. Newcomers need
+ * it. The server is not believed about authority: it cannot change the founder, and its refusals put nobody out of a
+ * room.
  */
 import type { HelloSigner } from '#runtime/mesh/hello.ts';
 import { bytesToHex, concatBytes, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
@@ -37,7 +38,7 @@ export interface SignalingClientOptions {
   readonly member: PresentMember;
   readonly signer: HelloSigner;
   readonly clock: Clock;
-  /** The newest order that this tab knows. A restarted server makes the room again from it. */
+  /** The newest policy that this tab knows. A restarted server makes the room again from it. */
   readonly order: () => SignedOrder | null;
   /** In [0, 1): spreads the return of a whole room to a restarted server. */
   readonly random?: () => number;
@@ -47,17 +48,20 @@ const firstPauseMs = 500;
 const longestPauseMs = 15_000;
 /** The server answers, and its answer changes as soon as the facilitator has reloaded. */
 const otherVersionPauseMs = 3_000;
-/** Time for an answer after the line was opened, or after a proof or a ping was sent. */
+/** Time for an answer after the connection was opened, or after a proof or a ping was sent. */
 const answerMs = 10_000;
-/** A line on which nothing has come for this long gets a ping. */
+/** A connection on which nothing has come for this long gets a ping. */
 const quietMs = 10_000;
-/** Time for the answer to a ping when there is a reason to doubt the line. */
+/** Time for the answer to a ping when there is a reason to doubt the connection. */
 const doubtMs = 3_000;
 /** Enough for an offer and its candidates from each of a few peers. A flood must not fill the memory. */
 const earlySignalsMax = 512;
 /** Errors after which it helps to try again. After all others the answer would be the same. */
 const passing: readonly SignalingError[] = ['too-fast', 'server-full', 'room-busy'];
-/** More of them for a member that was in the room: the server may know less than its tab, or a script may have its place. */
+/**
+ * More of them for a member that was in the room: the server may know less than its tab, or a script may have its
+ * place.
+ */
 const passingForMembers: readonly SignalingError[] = [
   'no-such-room',
   'room-full',
@@ -69,8 +73,8 @@ const passingForMembers: readonly SignalingError[] = [
 /** The server's own reason may be false, so a member does not read it. */
 const notLetIn = 'The server does not let this tab in.';
 /**
- * After a wipe, the old seat gives its name back on the old line, and the entry on the new line can overtake that. So the
- * new member asks again, at most this often.
+ * After a wipe, the old seat gives its name back on the old connection, and the entry on the new connection can
+ * overtake that. So the new member asks again, at most this often.
  */
 const oldNameRetriesMax = 3;
 const oldNameHeld = 'The server still keeps your name for your old seat.';
@@ -86,7 +90,7 @@ export class SignalingClient implements Signaling, Relay {
   /** Whether the last entry led into the hall. */
   #isInHall = false;
   #failures = 0;
-  /** For the next step: a new line, a ping, or giving up this line. */
+  /** For the next step: a new connection, a ping, or giving up this connection. */
   #timer: TimerHandle | null = null;
   /** When the last message came; `-Infinity` while a ping has no answer. */
   #heardAt = 0;
@@ -134,18 +138,18 @@ export class SignalingClient implements Signaling, Relay {
     if (this.#entry?.type === 'resume' && this.#state.state !== 'refused') this.enter(this.#entry);
   }
 
-  /** After a sleep: replaces the line unless it answers soon. */
+  /** After a sleep: replaces the connection unless it answers soon. */
   probe(): void {
     if (this.#inside) this.#ping(doubtMs);
     else this.reopen();
   }
 
-  /** Shows the server an order. It is dropped while there is no connection. */
+  /** Sends a policy to the server. It is dropped while there is no connection. */
   carry(order: SignedOrder): void {
     this.#request({ type: 'order', order });
   }
 
-  /** Facilitators only: tells the server who has made a link, and which `guests` (packed ids) have spoken in the hall. */
+  /** Facilitators only: reports who has made a link, and which `guests` (packed ids) have spoken in the hall. */
   reportLinked(members: readonly MemberId[], guests: string): void {
     this.#request({ type: 'linked', members: [...members], guests });
   }
@@ -155,7 +159,7 @@ export class SignalingClient implements Signaling, Relay {
     this.close();
   }
 
-  /** Hangs up for good, as a page that closes. */
+  /** Disconnects for good, as a page that closes. */
   close(): void {
     this.#hangUp();
     this.#entry = null;
@@ -230,7 +234,7 @@ export class SignalingClient implements Signaling, Relay {
     else if (message.type === 'error') this.#onError(message);
     else if (message.type === 'wait') this.#onWait();
     else if (message.type === 'pong') return;
-    // The signaling server sends news of a room only to its members.
+    // The signaling server sends the events of a room only to its members.
     else if (!this.#inside) this.badMessages++;
     else this.#onNews(message);
   }
@@ -372,7 +376,7 @@ export class SignalingClient implements Signaling, Relay {
     this.#setTimer(answerMs, () => this.#retry(''));
   }
 
-  /** A line can die without an event: on another access point, or behind a NAT that has forgotten it. */
+  /** A connection can die without an event: on another access point, or behind a NAT that has forgotten it. */
   #watchLine(): void {
     const leftMs = this.#heardAt + quietMs - this.options.clock.now();
     if (leftMs < 1) this.#ping(answerMs);

@@ -27,7 +27,7 @@ export type SignalingState =
 export type SignalingEvent =
   | Extract<ToTab, { type: 'joined' | 'inHall' | 'arrived' | 'departed' | 'waiting' | 'hall' }>
   | { readonly type: 'state'; readonly state: SignalingState }
-  /** The server keeps this member out, and shows this order for it. Nobody has checked it yet. */
+  /** The server keeps this member out, and shows this policy for it. Nobody has checked it yet. */
   | { readonly type: 'keptOut'; readonly order: SignedOrder }
   /** A request failed; `why` is a sentence for the person. */
   | { readonly type: 'failed'; readonly error: SignalingError; readonly why: string };

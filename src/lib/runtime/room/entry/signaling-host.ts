@@ -1,5 +1,5 @@
 /**
- * Signaling for a room without a server of ours. One of the tabs hosts it, at place 0 of the room at a PeerServer, with
+ * Signaling for a room without a server of ours. One of the tabs hosts it, at slot 0 of the room at a PeerServer, with
  * the rules and messages of our own server. It stores nothing. When its tab goes, another one takes over and rebuilds
  * the room from what the others say, like a restarted server. The hosting tab may be any guest's, so the others believe
  * it no more than a server.
@@ -34,7 +34,7 @@ import type { Clock } from '#runtime/tab/clock.ts';
 import type { SignalingLine, SignalingLineEvents } from './signaling-line.ts';
 
 export interface HostKeeperOptions {
-  /** The line at place 0 of the room. The host closes it. */
+  /** The PeerServer connection at slot 0 of the room. The host closes it. */
   readonly line: PeerLine;
   /** The one room that it serves. */
   readonly room: RoomName;
@@ -42,10 +42,10 @@ export interface HostKeeperOptions {
   readonly clock: Clock;
 }
 
-/** Maximum of calls from one place at a time: an old one, the one that replaces it, and one more. */
+/** Maximum of calls from one slot at a time: an old one, the one that replaces it, and one more. */
 const callsPerSlotMax = 3;
 /**
- * Calls from one place: a tab that reloads and retries. Each costs an RTCPeerConnection, of which Chromium refuses the
+ * Calls from one slot: a tab that reloads and retries. Each costs an RTCPeerConnection, of which Chromium refuses the
  * 500th of a page.
  */
 export const callsPerSlot = { burst: 6, perSecond: 0.2 } as const;
@@ -54,7 +54,7 @@ const signalBytesMax = 262_144;
 /** If more bytes than this wait for a tab, it has stopped reading. */
 const bufferedBytesMax = 1_048_576;
 
-/** What belongs to a place, and not to a call from there: calling again refills nothing. */
+/** What belongs to a slot, and not to a call from there: calling again refills nothing. */
 interface Slot {
   readonly calls: Set<PeerCall>;
   readonly newCalls: Bucket;
@@ -63,9 +63,9 @@ interface Slot {
 }
 
 interface Guest {
-  /** The place from which it called, according to the PeerServer. */
+  /** The slot from which it called, according to the PeerServer. */
   readonly slot: number;
-  /** New for each guest, so that a proof cannot be used twice. */
+  /** New for each client, so that a proof cannot be used twice. */
   readonly nonce: string;
   say(text: string): void;
   /** Bytes that it has not read yet. */
@@ -100,7 +100,7 @@ export class SignalingHost {
     return !this.#closed;
   }
 
-  /** This tab's own line to the signaling server, from its place `slot`. */
+  /** This tab's own connection to the signaling server, from `slot`. */
   open(slot: number, events: SignalingLineEvents): SignalingLine {
     const id = this.#receive(slot, {
       say: (text) => queueMicrotask(() => this.#guests.has(id) && events.heard(text)),
@@ -281,7 +281,7 @@ export class SignalingHost {
   }
 }
 
-/** The place of a caller in its room; 0 for the signaling host, and for ids without a place. */
+/** The slot of a caller in its room; 0 for the signaling host, and for ids without a slot. */
 export function slotOf(id: string): number {
   const slot = Number(peerIdPattern.exec(id)?.[1] ?? 0);
   return slot <= slotMax ? slot : 0;

@@ -6,9 +6,9 @@ import type { EntryKind } from './signaling-events.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
 
 export interface SignalingLine {
-  /** Only after the first message has come. Drops the message if the line has closed. */
+  /** Only after the first message has come. Drops the message if the connection has closed. */
   send(message: string | Bytes): void;
-  /** Closes the line after what was sent before. No event follows. */
+  /** Closes the connection after what was sent before. No event follows. */
   close(): void;
 }
 
@@ -19,7 +19,7 @@ export interface SignalingLineEvents {
   ended(code: number, why: string): void;
 }
 
-/** Opens a line for `entry`. Never calls back before it returns. */
+/** Opens a connection for `entry`. Never calls back before it returns. */
 export type OpenSignalingLine = (entry: EntryKind, events: SignalingLineEvents) => SignalingLine;
 
 /** The first letter of the code, by which a proxy chooses between several servers. The rest stays out of its log. */
@@ -27,7 +27,7 @@ function queryOf(entry: EntryKind): string {
   return entry.type === 'create' ? '' : `?room=${entry.code.slice(0, 1)}`;
 }
 
-/** A line over a WebSocket to the server at `url`. */
+/** A connection over a WebSocket to the server at `url`. */
 export function overWebSocket(
   platform: Pick<PagePlatform, 'openSocket'>,
   url: string,

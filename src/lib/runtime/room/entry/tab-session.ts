@@ -31,7 +31,7 @@ export class TabSession {
   #removedFrom: string | null = null;
   #group: { readonly code: string; readonly entrance: RoomEntry } | null = null;
   #shown: RoomHandle | null = null;
-  /** The group and the orders that were passed on to it last. */
+  /** The group and the moderation config that was last copied to it. */
   #passedOn = '';
   #left = false;
 
@@ -60,7 +60,7 @@ export class TabSession {
     return true;
   }
 
-  /** Tells everybody how smoothly this tab runs. */
+  /** Broadcasts this tab's lag. */
   report(): void {
     for (const entrance of this.#entrances()) entrance.report();
   }

@@ -46,7 +46,7 @@ export class EpochEnds {
     changed();
   }
 
-  /** What latecomers must hear. */
+  /** The messages that a latecomer needs. */
   known(): readonly EndMessage[] {
     return this.#reports
       .filter(({ from }) => from === this.#options.self)

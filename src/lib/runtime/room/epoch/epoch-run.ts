@@ -34,7 +34,7 @@ import type { WorkerType } from '../guard/table.ts';
 import { ownReplica, witnessesAmong, type Witness } from '../witnesses.ts';
 import type { MemberPlatform } from '#runtime/platform/platform.ts';
 
-/** What the workers of an epoch tell, unchanged; and that a lying disk has lost writes. */
+/** The events of an epoch's workers, unchanged; and that a lying disk has lost writes. */
 export type EpochEvent = MachineNews | ClientNews | { readonly type: 'lostWrites' };
 
 /** After this long, in ms, the person learns why the replica does not start. It still starts if the state comes. */
@@ -192,7 +192,7 @@ export class EpochRun {
     this.machine?.setStoppers(stoppers);
   }
 
-  /** The news `watched` then tells the changes of the keys with these prefixes, if this tab has a replica (WT1). */
+  /** The event `watched` then reports the changes of the keys with these prefixes, if this tab has a replica (WT1). */
   watch(prefixes: readonly string[]): void {
     this.#watched = prefixes;
     this.machine?.watch(prefixes);
@@ -214,7 +214,7 @@ export class EpochRun {
     else this.machine?.deliver(from, { kind: type, bytes });
   }
 
-  /** Adds evidence or a fork to the recording, as this tab tells it to the others. */
+  /** Adds evidence or a fork to the recording, as this tab sends it to the others. */
   recordProof(message: RoomMessage): void {
     this.#record(textOf({ type: 'proof', message }));
   }

@@ -1,5 +1,5 @@
 /**
- * Collects the histories of a room's clients. Each tab is asked for its own, in parts of limited size. The questions
+ * Collects the histories of a room's clients. Each tab is asked for its own, in pages of limited size. The questions
  * travel as room messages, which no declared fault cuts. Each answer also shows the other tab's clock.
  */
 import * as v from 'valibot';
@@ -24,9 +24,9 @@ import { isBacked, type Witness } from '../witnesses.ts';
 import { OpenQuestions } from '../questions.ts';
 import type { Gathered, ClockSample } from './joint-history.ts';
 
-/** How long to wait for one part, in ms. */
+/** How long to wait for one page, in ms. */
 const partMsMax = 5_000;
-/** How long to wait for all parts of one history, in ms: a false one must not keep the question open with tiny parts. */
+/** How long to wait for all pages of one history, in ms: a false one must not keep the question open with tiny pages. */
 const wholeMsMax = 30_000;
 /** Maximum of client names in one answer: each load of a tab is a client. */
 export const clientsMax = 512;
@@ -52,7 +52,7 @@ const operationSchema = v.pipe(
   }, 'answered before the call, or with nothing'),
 );
 
-/** A part of the sender's own history, and the clients whose commands its replica has executed. */
+/** A page of the sender's own history, and the clients whose commands its replica has executed. */
 export const historySchema = v.strictObject({
   type: v.literal('history'),
   cluster: clusterSchema,
@@ -98,7 +98,7 @@ export class Histories {
     this.#questions = new OpenQuestions(source.clock);
   }
 
-  /** Handles a part that `from` sent. Parts that were not asked for, or name another's client, are ignored (T4). */
+  /** Handles a page that `from` sent. Pages that were not asked for, or name another's client, are ignored (T4). */
   onReport(from: MemberId, report: HistoryReport): void {
     if (ownerOf(report.client) === from) this.#questions.answer(from, report);
   }

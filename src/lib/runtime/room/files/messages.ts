@@ -1,4 +1,4 @@
-/** What members tell each other about students' files. A seat's own file never leaves its tab, except in a recording. */
+/** What members send each other about students' files. A seat's own file never leaves its tab, except in a recording. */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/client.ts';
 import { sourceCharactersMax } from '#protocols/shared/contract/sandbox.ts';

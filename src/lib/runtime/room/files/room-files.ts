@@ -1,4 +1,6 @@
-/** Students' files in a room: this seat's own with its prints, what the others say of theirs, and a facilitator's offer. */
+/**
+ * Students' files in a room: this seat's own with its prints, what the others say of theirs, and a facilitator's offer.
+ */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
@@ -106,7 +108,7 @@ export class RoomFiles {
     this.#options.changed();
   }
 
-  /** What latecomers must hear. So must a tab that was away while an offer ended. */
+  /** The messages that a latecomer needs. So does a tab that was away while an offer ended. */
   known(): readonly FileMessage[] {
     const { self, facilitators } = this.#options;
     const claim = this.#claims.get(self);

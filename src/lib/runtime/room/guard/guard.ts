@@ -31,7 +31,7 @@ const overheadBytes = 256;
 export const roleWaitMs = 15_000;
 /** How long a question may be answered, in ms. */
 const answerMs = 60_000;
-/** How often queues are looked at, in ms. */
+/** How often queues are polled, in ms. */
 const lookMs = 50;
 /** By relay no row is faster than this, since each message costs every tab on its way a signature check. */
 const relayedRate = { messages: 256, kB: 2_000 } as const;

@@ -1,6 +1,7 @@
 /**
- * Who has overspent (T5): at this tab, and at other tabs by their own word. A flood may aim at one guest only, so tabs
- * tell each other. Such a report proves nothing and mutes nobody; the facilitator sees it with its reporter.
+ * Who is muted for flooding (T5): at this tab, and at other tabs by their own word. A flood may aim at one guest only,
+ * so tabs report it to each other. Such a report proves nothing and mutes nobody; the facilitator sees it with its
+ * reporter.
  */
 import * as v from 'valibot';
 import { replicaIdSchema } from '#protocols/shared/contract/client.ts';
@@ -60,7 +61,7 @@ export class Overspenders {
     this.#options.changed();
   }
 
-  /** What latecomers must hear. */
+  /** The messages that a latecomer needs. */
   known(): readonly OverspentReport[] {
     return this.#own.size > 0 ? [this.#report()] : [];
   }

@@ -147,7 +147,9 @@ export class Moderation {
     };
   }
 
-  /** Seats first, so that nobody takes the name of a seat. The roster also names seats that left before this tab came. */
+  /**
+   * Seats first, so that nobody takes the name of a seat. The roster also names seats that left before this tab came.
+   */
   #typed(
     roomConfigs: readonly RoomConfig[],
   ): readonly (NameRecord & { readonly present: boolean })[] {

@@ -1,4 +1,6 @@
-/** What the facilitator has ordered about names and values. It is part of the room config, and has no text of a guest. */
+/**
+ * What the facilitator has ordered about names and values. It is part of the room config, and has no text of a guest.
+ */
 import * as v from 'valibot';
 import { replicaIdSchema } from '#protocols/shared/contract/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';

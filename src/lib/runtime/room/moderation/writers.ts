@@ -1,6 +1,7 @@
 /**
- * Who wrote each key and value, as far as replicas have told this tab. A text may have several writers, so a guest who
- * copies a value cannot get it hidden. Each claim names its witnesses, so the claims of a removed seat count no more.
+ * Who wrote each key and value, as far as replicas have reported to this tab. A text may have several writers, so a
+ * guest who copies a value cannot get it hidden. Each claim names its reporters, so the claims of a removed seat count
+ * no more.
  */
 import * as v from 'valibot';
 import { replicaIdSchema } from '#protocols/shared/contract/client.ts';
@@ -10,11 +11,11 @@ import { latestWritesMax } from '#runtime/hall/content.ts';
 import type { KeyValueStorage } from '#runtime/platform/platform.ts';
 
 /**
- * Pairs of a text and a writer that a tab remembers. The witnesses share them equally, so one seat's flood cannot push
+ * Pairs of a text and a writer that a tab remembers. The reporters share them equally, so one seat's flood cannot push
  * out what the others said.
  */
 export const claimsMax = 20_000;
-/** The share of one witness is at least this: its store and its log. */
+/** The share of one reporter is at least this: its store and its log. */
 const shareMin = 600;
 /** Keys and values that survive a reload: twice the entries that a screen shows of the store. */
 const keptMax = 400;
@@ -27,9 +28,9 @@ export const startOf = (text: string): string => text.slice(0, textCharactersMax
 export type TextKind = 'key' | 'value' | 'words';
 
 export interface WriterClaim {
-  /** `null`: the witness does not say who it was. */
+  /** `null`: the reporter does not say who it was. */
   readonly writer: MemberId | null;
-  /** The member who told this tab. */
+  /** The member who reported it to this tab. */
   readonly witness: MemberId;
 }
 
@@ -40,7 +41,7 @@ export interface PassedOn {
   readonly writer: MemberId;
 }
 
-/** What one witness said of one text. */
+/** What one reporter said of one text. */
 interface Testimony {
   readonly kind: TextKind;
   readonly writers: Set<MemberId | null>;
@@ -54,11 +55,11 @@ interface Witness {
   claims: number;
 }
 
-/** What all witnesses said of one text. */
+/** What all reporters said of one text. */
 export interface Written {
   readonly text: string;
   readonly kind: TextKind;
-  /** The witnesses, by writer. */
+  /** The reporters, by writer. */
   readonly claims: Map<MemberId | null, MemberId[]>;
 }
 
@@ -83,8 +84,8 @@ export class Writers {
   }
 
   /**
-   * The witness writes `whole` for a guest of the hall. Replicas will name the witness as its writer; such claims do
-   * not count, unless the witness had written this text before.
+   * The reporter writes `whole` for a guest of the hall. Replicas will name the reporter as its writer; such claims do
+   * not count, unless the reporter had written this text before.
    */
   passOn(
     whole: string,
@@ -102,7 +103,9 @@ export class Writers {
     this.note(text, kind, claim);
   }
 
-  /** The facilitator `host` has told this tab one of its {@link latestPassedOn}. Replicas may have named `host` already. */
+  /**
+   * The facilitator `host` has sent this tab one of its {@link latestPassedOn}. Replicas may have named `host` already.
+   */
   hearPassedOn({ text, kind, writer }: PassedOn, host: MemberId): void {
     this.#passedOn.set(text, host);
     for (const witness of this.#witnesses.values()) {
@@ -147,7 +150,7 @@ export class Writers {
     }
   }
 
-  /** The writers of `text` who are not `removed`, by witnesses who are not removed either. */
+  /** The writers of `text` who are not `removed`, by reporters who are not removed either. */
   of(whole: string, removed: ReadonlySet<MemberId>): readonly MemberId[] {
     const text = startOf(whole);
     const found = new Set<MemberId>();
@@ -175,7 +178,7 @@ export class Writers {
     return [...all.values()];
   }
 
-  /** Keeps what `witness` said last of keys and values. The state of a new epoch does not name its writers. */
+  /** Saves what one member last reported of keys and values. The state of a new epoch does not name its writers. */
   save(notes: KeyValueStorage, note: string, witness: MemberId): void {
     const claims = [...(this.#witnesses.get(witness)?.texts ?? [])].flatMap(
       ([text, { kind, writers }]) =>

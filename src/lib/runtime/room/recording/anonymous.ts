@@ -47,7 +47,7 @@ export class Anonymizer {
   readonly #secret = randomBytes(32);
   readonly #nameOf: (member: MemberId) => string;
   readonly #vocabularies = new Map<RoomProtocolName, Vocabulary>();
-  /** That of the present life. */
+  /** That of the present incarnation. */
   #vocabulary: Vocabulary = { fields: new Map(), lies: [], bugs: [] };
   /** The same ids and digests occur in many steps. */
   readonly #recent = new Map<string, string>();

@@ -1,6 +1,7 @@
 /**
- * Files a member's answer under that member, whatever it contains (T4). No byte of an answer is copied into a saved
- * run: each line is checked and written again, so that an answer cannot damage or continue another's recording.
+ * Sanitizes a member's recording: it stays that member's own, whatever it contains (T4). No byte of an answer is copied
+ * into a saved run: each line is checked and written again, so that an answer cannot damage or continue another's
+ * recording.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { budgets } from '#runtime/budget/limits.ts';
@@ -19,7 +20,7 @@ const freeLines = budgets.run.lines.count / budgets.run.membersMax;
 const encoder = new TextEncoder();
 
 export interface Filed {
-  /** The valid lines, up to the first invalid one. Each life begins a new gzip file. */
+  /** The valid lines, up to the first invalid one. Each incarnation begins a new gzip file. */
   readonly packed: readonly Bytes[];
   /** `invalid`: a line was not valid, not the sender's own, or over its budget. `late`: the saver had no more time. */
   readonly end: 'whole' | 'invalid' | 'late';

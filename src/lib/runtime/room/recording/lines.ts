@@ -1,6 +1,6 @@
 /**
- * The format of a saved run: text, compressed with gzip, with one JSON value per line. It begins with the run. Each life
- * of a replica follows with its head, what its worker recorded (`tab/replica/recorder.ts`), and its end.
+ * The format of a saved run: text, compressed with gzip, with one JSON value per line. It begins with the run. Each
+ * incarnation of a replica follows with its header, what its worker recorded (`tab/replica/recorder.ts`), and its end.
  */
 import * as v from 'valibot';
 import { behaviourSchema } from '#protocols/shared/checking/behaviour.ts';
@@ -73,7 +73,7 @@ const lifeSchema = v.strictObject({
   base: v.nullable(serviceSnapshotSchema),
   /** The student's file that it ran; absent under a built-in protocol, and in an anonymous run. */
   source: v.exactOptional(sourceSchema),
-  /** In an earlier life of this epoch, its disk has lost writes that it had acknowledged. */
+  /** In an earlier incarnation of this epoch, its disk has lost writes that it had acknowledged. */
   hasLostWrites: v.exactOptional(v.literal(true)),
   /** The {@link codeVersion} of its page. */
   code: v.pipe(v.string(), v.regex(/^[0-9a-f]{0,16}$/)),
@@ -82,7 +82,7 @@ export type LifeLine = v.InferOutput<typeof lifeSchema>;
 
 /**
  * Why a recording ends. `crashed`: the replica crashed, was restarted, or stopped by itself. `over`: its epoch was
- * over. `full`: there was no more space. A life without an end was still going on when the run was saved.
+ * over. `full`: there was no more space. An incarnation without an end was still going on when the run was saved.
  */
 const endSchema = v.strictObject({
   type: v.literal('end'),
@@ -142,5 +142,5 @@ export function parseLine(text: string): SavedLine {
   throw problem ? new FormatVersionError(problem) : new Error('a line has the wrong form');
 }
 
-/** Whether a line that Synod wrote is the head of a life. It needs no parsing. */
+/** Whether a line that Synod wrote is the header of an incarnation. It needs no parsing. */
 export const isHead = (text: string): boolean => text.startsWith('{"type":"life"');

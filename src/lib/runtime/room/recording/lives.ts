@@ -1,6 +1,6 @@
 /**
- * The recordings of one member's replica: one for each of its lives, kept by the page in {@link recordedBytesMax}. The
- * oldest lives make room for newer ones. A life that fills the space alone is no longer recorded.
+ * The recordings of one member's replica: one for each incarnation, from a start to its end. The page keeps them within
+ * {@link recordedBytesMax}: the oldest make room for newer ones, and one that fills the space alone ends.
  *
  * A worker hands over plain text. Compression takes more time than recording itself, so under load the page puts it
  * off until plain text takes half of the space.
@@ -21,12 +21,12 @@ const calmMs = 500;
 
 const encoder = new TextEncoder();
 
-/** Bytes in one part of a recording, as members send it to each other. */
+/** Bytes in one chunk of a recording, as members send it to each other. */
 export const partBytesMax = 131_072;
 
-/** A part of a member's compressed recordings. */
+/** A chunk of a member's compressed recordings. */
 export interface RecordingPart {
-  /** The position of its first byte. If it is greater than the requested one, earlier lives made room. */
+  /** The position of its first byte. If it is greater than the requested one, earlier incarnations made room. */
   readonly first: number;
   /** The position after the last byte that there is. */
   readonly total: number;
@@ -59,7 +59,7 @@ export class Lives {
   readonly #clock: Pick<Clock, 'now'>;
   readonly #isRecorded: () => boolean;
   #lives: Life[] = [];
-  /** Bytes of compressed lives that made room: the position of the first one that is still here. */
+  /** Bytes of compressed incarnations that made room: the position of the first one that is still here. */
   #dropped = 0;
   #packing: Promise<void> = Promise.resolve();
   #collectedAt = -Infinity;
@@ -70,7 +70,7 @@ export class Lives {
     this.#isRecorded = isRecorded;
   }
 
-  /** A new life begins. Returns whether to record it. */
+  /** A new incarnation begins. Returns whether to record it. */
   begin(head: LifeLine): boolean {
     const { incarnation } = head;
     const last = this.#lives.at(-1);
@@ -81,7 +81,7 @@ export class Lives {
     return this.#mayKeep();
   }
 
-  /** Adds the next lines of a life. Returns whether to record more of it. */
+  /** Adds the next lines of an incarnation. Returns whether to record more of it. */
   add(incarnation: number, text: string): boolean {
     const life = this.#lives.find((one) => one.incarnation === incarnation);
     if (!this.#mayKeep() || !life || life.ended) return false;
@@ -96,7 +96,7 @@ export class Lives {
     return this.#makeRoom(life);
   }
 
-  /** The running life ends, if there is one. */
+  /** The running incarnation ends, if there is one. */
   end(why: LifeEnd): void {
     const life = this.#lives.at(-1);
     if (!life || life.ended) return;
@@ -105,7 +105,7 @@ export class Lives {
     life.plain.push(textOf({ type: 'end', why }));
   }
 
-  /** A part of everything up to now. With `first` = 0, this includes what was recorded last. */
+  /** A chunk of everything up to now. With `first` = 0, this includes what was recorded last. */
   async read(first: number): Promise<RecordingPart> {
     this.#mayKeep();
     if (first === 0) for (const life of this.#lives) await this.#pack(life, Infinity);
@@ -146,7 +146,10 @@ export class Lives {
     this.#dropped += sizeOf(this.#lives.shift()?.packed ?? []);
   }
 
-  /** Compresses the oldest text of `life`, about `bytesMax` of it. Pieces of all lives are compressed in turn. */
+  /**
+   * Compresses the oldest text of one recording, about `bytesMax` of it. Pieces of all incarnations are compressed in
+   * turn.
+   */
   #pack(life: Life, bytesMax: number): Promise<void> {
     collect(life);
     this.#packing = this.#packing.then(async () => {

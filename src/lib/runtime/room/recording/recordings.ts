@@ -1,6 +1,6 @@
 /**
- * Keeps the recordings of this tab's replica, and gets those of others. The questions travel as room messages, which no
- * declared fault cuts.
+ * Stores the recordings of this tab's replica, and fetches those of others. The questions travel as room messages,
+ * which no declared fault cuts.
  */
 import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
@@ -84,7 +84,9 @@ export class Recordings {
     return (await gathered((first) => this.lives.read(first))).packed;
   }
 
-  /** Those of another member, which answers only a facilitator. The wait has a total limit, and ends with what has come. */
+  /**
+   * Those of another member, which answers only a facilitator. The wait has a total limit, and ends with what has come.
+   */
   of(member: MemberId, { signal, hasSpaceFor }: RecordingLimits = {}): Promise<ReceivedRecordings> {
     const askedAt = this.#clock.now();
     let bytes = 0;
@@ -104,7 +106,7 @@ export class Recordings {
   }
 }
 
-/** Reads part after part, until `read` gives `null` or the end. */
+/** Reads chunk after chunk, until `read` gives `null` or the end. */
 async function gathered(
   read: (first: number) => Promise<RecordingPart | null>,
 ): Promise<ReceivedRecordings> {
@@ -117,11 +119,11 @@ async function gathered(
     if (!part || part.total - part.first > recordedBytesMax) break;
     // Ignores steps that are recorded after the first answer.
     until = Math.min(until, part.total);
-    // If lives were dropped meanwhile, the first life that is left begins here.
+    // If incarnations were dropped meanwhile, the first incarnation that is left begins here.
     if (part.first > next) parts = [];
     parts.push(part.bytes.subarray(0, Math.max(0, until - part.first)));
     next = part.first + part.bytes.byteLength;
-    // Only the last part is short. Otherwise each byte could cost a question.
+    // Only the last chunk is short. Otherwise each byte could cost a question.
     if (part.bytes.byteLength < partBytesMax) break;
   }
   return { packed: await joined(parts), isWhole: next >= until };

@@ -1,5 +1,5 @@
 /**
- * Sends what a tab says to the others: over its links, and in a room with more people than seats also as relayed
+ * Sends a tab's messages to the others: over its links, and in a room with more people than seats also as relayed
  * messages along a tree (relay-tree.ts). A tab remembers which peer delivered an author's message: messages to that
  * author take the same way back.
  *
@@ -30,7 +30,10 @@ import {
 } from './relayed-message.ts';
 import { TraceQueue } from './trace-queue.ts';
 
-/** At most this many messages of one forwarder wait for a signature check. More are dropped: a flood must not fill the memory. */
+/**
+ * At most this many messages of one forwarder wait for a signature check. More are dropped: a flood must not fill the
+ * memory.
+ */
 const checkingMax = 1_024;
 
 /** One byte sent to the parent instead of a message: start or stop forwarding to this tab. */
@@ -290,7 +293,9 @@ export class Messenger {
     return peer === this.#parent || isFor(peer, message, this.clusterMembers);
   }
 
-  /** Members that this tab tells over links: all; with a relay tree only those of the cluster, if it is one of them. */
+  /**
+   * Members that this tab reaches over links: all; with a relay tree only those of the cluster, if it is one of them.
+   */
   #direct(): readonly MemberId[] {
     const { clusterMembers } = this;
     if (!clusterMembers) return this.linked();
@@ -315,7 +320,7 @@ export class Messenger {
   }
 }
 
-/** Members of the cluster tell each other over links only: a relay must not bypass a cut link. */
+/** Members of the cluster reach each other over links only: a relay must not bypass a cut link. */
 function isFor(
   peer: MemberId,
   { author }: RelayedMessage,

@@ -21,7 +21,7 @@ import type { Platform } from '#runtime/platform/platform.ts';
 /** With more people than this, not everybody is linked with everybody. The largest cluster has as many links. */
 export const linkedMax = limits.votersMax;
 
-/** How often the links are looked at, in ms. */
+/** How often the links are polled, in ms. */
 const lookMs = 500;
 /** Pause before a member is dialled again, in ms. */
 const dialEveryMs = 3_000;
@@ -221,7 +221,7 @@ export class Relays {
     return relayTreeOf({ members: members.filter((id) => !tabs.has(id)), watchers });
   }
 
-  /** The parent in the relay tree. One that has had no link for too long is avoided from the next look on. */
+  /** The parent in the relay tree. One that has had no link for too long is avoided from the next tick on. */
   #choose(tree: ReturnType<typeof relayTreeOf>): MemberId | null {
     const at = this.#options.clock.now();
     const id = tree.get(this.#self) ?? null;

@@ -1,7 +1,7 @@
 /**
  * Bots: replicas for free seats, in a facilitator's tab. Each has its own key, disk and workers, and is a member like
- * any other. Its links go over those of the tab's person (mesh/tab-lines.ts). The room config says which members are bots
- * and in whose tab they run, so that everybody can reach them.
+ * any other. Its links go over those of the tab's person (mesh/tab-lines.ts). The room config says which members are
+ * bots and in whose tab they run, so that everybody can reach them.
  *
  * A bot's key never leaves its tab. A person who takes over its seat uses a new key: the old key with another disk
  * could vote twice.
@@ -73,7 +73,7 @@ export class Bots {
     return [...(this.#person ? [this.#person] : []), ...this.#bots].map(({ session }) => session);
   }
 
-  /** The visits of this tab's bots, whose screens can be shown here. */
+  /** The handles of this tab's bots, whose screens can be shown here. */
   get visits(): readonly RoomHandle[] {
     return this.#bots.map(({ visit }) => visit);
   }
@@ -153,7 +153,7 @@ export class Bots {
     this.#bots = [];
   }
 
-  /** The page is closing: tells everybody at once. */
+  /** The page is closing: notifies everybody at once. */
   vanish(reason: CloseReason): void {
     this.#left = true;
     for (const { session } of this.#bots) session.leave(reason);

@@ -1,6 +1,6 @@
 /**
  * A disk was deleted, and with it all promises of its replica. Before that, its owner signs a last statement with the
- * old key. That member is then gone, so its owner's browser keeps the statement, and all pass it on.
+ * old key. That member is then gone, so its owner's browser stores the statement, and all pass it on.
  */
 import { bytesToHex, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
@@ -41,7 +41,7 @@ const note = 'synod-lost-disks';
 const noteSchema = v.pipe(v.string(), v.parseJson(), v.array(diskLostSchema));
 const keptMax = 8;
 
-/** The links of the old seat may all be down when it tells the others. */
+/** The links of the old seat may all be down when it notifies the others. */
 export function keepLostDisk(notes: KeyValueStorage, lost: DiskLost): void {
   notes.set(note, JSON.stringify([...keptLostDisks(notes), lost].slice(-keptMax)));
 }

@@ -31,7 +31,7 @@ export class LostWrites {
     if (mark.ok && mark.value === this.#cluster) this.#lose();
   }
 
-  /** News of the worker. It may arrive after the crash. */
+  /** A report of the worker. It may arrive after the crash. */
   report(unstored: Unstored | null): void {
     const hasTurned = (unstored === null) !== (this.unstored === null);
     this.unstored = unstored;

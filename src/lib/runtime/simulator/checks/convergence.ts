@@ -29,7 +29,7 @@ export class Convergence {
   readonly #core: readonly number[];
   #deadline: Ticks;
   #looksAt: Ticks;
-  /** Members of the leader's configuration at the last look. */
+  /** Members of the leader's configuration at the last check. */
   #members: ReadonlySet<ReplicaId> = new Set();
   /** The current leader with its term, and the time since when it leads. */
   #rest: { readonly leader: string; readonly since: Ticks } | null = null;
@@ -73,7 +73,7 @@ export class Convergence {
     return timeouts * this.#simulation.timing.electionTicksMax;
   }
 
-  /** Plans regular looks, so that time passes even if nothing else happens. */
+  /** Schedules regular polls, so that time passes even if nothing else happens. */
   #planLook(): void {
     this.#simulation.queue.after(lookEvery, () => {
       this.#planLook();

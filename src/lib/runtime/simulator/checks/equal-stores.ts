@@ -19,7 +19,7 @@ export class EqualStores {
   readonly #heal: Extract<ScriptStep, { type: 'heal' }>;
   readonly #load: SimulatedLoad | null;
   #looksAt: Ticks = 0;
-  /** The requests at the last look, and since when none has come or waited. */
+  /** The requests at the last check, and since when none has come or waited. */
   #requests = 0;
   #quietSince: Ticks;
   /** When the stores were last equal. A delayed write of a machine outside may make them differ again. */
@@ -59,7 +59,7 @@ export class EqualStores {
     return { id: 'NCI3', text: `the stores still differ after ${heartbeats} quiet heartbeats` };
   }
 
-  /** Plans regular looks, so that time passes even if nothing else happens. */
+  /** Schedules regular polls, so that time passes even if nothing else happens. */
   #planLook(): void {
     this.#simulation.queue.after(lookEvery, () => {
       this.#planLook();

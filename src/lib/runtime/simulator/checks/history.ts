@@ -144,7 +144,7 @@ function wentBackForOne(executed: readonly ClientCall[]): Violation | null {
   return null;
 }
 
-/** Calls `look` with each operation, in call order, and the highest index answered before, until it finds one. */
+/** Calls `visit` with each operation, in call order, and the highest index answered before, until it finds one. */
 function inOrder(
   executed: readonly ClientCall[],
   look: (asked: ClientCall, known: number) => Violation | null,

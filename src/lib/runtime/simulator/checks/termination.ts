@@ -75,7 +75,7 @@ export class Termination {
     });
   }
 
-  /** Plans regular looks, so that time passes even if nothing else happens. */
+  /** Schedules regular polls, so that time passes even if nothing else happens. */
   #planLook(): void {
     this.#simulation.queue.after(lookEvery, () => {
       this.#planLook();

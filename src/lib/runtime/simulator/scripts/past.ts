@@ -81,7 +81,7 @@ interface Surroundings {
   readonly hears: (statement: Signed) => void;
 }
 
-/** `replica`, but its first start is the whole of `life`. Later starts are ordinary ones. */
+/** `replica`, but its first start is the whole of `past`. Later starts are ordinary ones. */
 export function continued(replica: AnyReplica, life: PastLife, around: Surroundings): AnyReplica {
   const isPast = (event: Event<unknown>): boolean =>
     event.type === 'start' && event.incarnation === life.incarnation && life.inputs.length > 0;

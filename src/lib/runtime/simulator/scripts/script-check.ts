@@ -60,7 +60,7 @@ export function scriptFrom(text: string): ReadScript {
   return { ok: true, script: { ...script, title: short(script.title, budget.titleCharactersMax) } };
 }
 
-/** Why `script` cannot be played, in words; `null` if it can. */
+/** Why `script` cannot be played, as a sentence; `null` if it can. */
 export const scriptProblem = (script: Script): string | null =>
   worldProblem(script) ?? stepsProblem(script) ?? sizeProblem(script);
 

@@ -14,10 +14,10 @@ import {
 import { pauses } from '#runtime/budget/time.ts';
 import { playbackOf } from './playback.ts';
 
-/** The trial goes on after the script's end, in longest election timeouts, so that every timer expires. */
+/** The dry run goes on after the script's end, in longest election timeouts, so that every timer expires. */
 const timeoutsAfter = 2;
 
-/** The job of that thread. `told` gets the share that is done, from 0 to 1. */
+/** The job of that thread. `onProgress` gets the share that is done, from 0 to 1. */
 export async function tryScript(script: Script, told: (share: number) => void): Promise<void> {
   const harness = await protocolNamed(script.protocol as ProtocolName).harness();
   const playback = playbackOf(script, harness, { hasForensics: true, spend: () => undefined });

@@ -19,7 +19,7 @@ import type { MemberPlatform, WorkerHandle } from '#runtime/platform/platform.ts
 
 export type Settled = Extract<FromClient, { type: 'settled' }>;
 
-/** News of a client for its owner: the messages of its worker, unchanged. */
+/** The events of a client for its owner: the messages of its worker, unchanged. */
 export type ClientNews = Exclude<FromClient, { readonly type: 'loaded' | 'history' }>;
 
 export interface ClientMachineOptions {

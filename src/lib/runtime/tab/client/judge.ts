@@ -15,7 +15,7 @@ export type FromJudge =
   | { readonly type: 'progress'; readonly checked: number; readonly keys: number }
   | { readonly type: 'verdict'; readonly verdict: HistoryVerdict; readonly keys: number };
 
-/** Resolves to the verdict and the number of keys. `told` gets the number of finished keys. */
+/** Resolves to the verdict and the number of keys. `onProgress` gets the number of finished keys. */
 export function judge(
   platform: Pick<MemberPlatform, 'startWorker'>,
   question: ToJudge,

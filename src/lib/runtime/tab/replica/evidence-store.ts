@@ -1,4 +1,4 @@
-/** Stores what a pool hears, so that it survives a crash of the worker. */
+/** Stores the statements of a pool, so that they survive a crash of the worker. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Signed, SignatureStatus } from '#protocols/shared/kit/signatures/signed.ts';
 import { protocolNamed } from '#protocols/registry.ts';
@@ -14,8 +14,8 @@ const writeMs = 1_000;
 type Hears = Pick<EvidencePool, 'signed' | 'letIn'>;
 
 /**
- * Gives `pool` the statements that earlier incarnations of its replica heard in `epoch`, and stores new ones for the
- * next incarnation, except unverified ones.
+ * Gives `pool` the statements that earlier incarnations of its replica signed or received in `epoch`, and stores new
+ * ones for the next incarnation, except unverified ones.
  */
 export function remembering(
   platform: Platform,

@@ -1,6 +1,6 @@
 /**
- * Records one life of a replica, from its start to its end: all events and effects of its core. New cores give the same
- * effects for the same events (K1), so a recording can be played again (`src/lib/runtime/replay`).
+ * Records one incarnation of a replica, from its start to its end: all events and effects of its core. New cores give
+ * the same effects for the same events (K1), so a recording can be played again (`src/lib/runtime/replay`).
  *
  * A crash ends this worker, so the page gets each step together with the messages that it sent. The effects of a step
  * repeat each command several times, so a busy replica records only a checksum of each effect. The private key is no

@@ -34,7 +34,7 @@ export interface MachineOptions {
   readonly base: ServiceSnapshot | null;
 }
 
-/** News of a machine for its owner: its condition, and the messages of its worker, unchanged. */
+/** The events of a machine for its owner: its condition, and the messages of its worker, unchanged. */
 export type MachineNews =
   | { readonly type: 'condition'; readonly state: MachineState }
   /** Code in its sandbox did not return, so the watchdog has ended its worker, and it is halted. */
@@ -148,7 +148,7 @@ export class ReplicaMachine {
     this.#become({ condition: 'running' });
   }
 
-  /** Gives the replica an order of its owner. If the replica cannot obey, it says why in a note. */
+  /** Sends the replica an operation of its owner. If the replica refuses, it says why in a note. */
   operate(operation: OperatorRequest): void {
     this.#post({ type: 'operate', operation });
   }
@@ -169,7 +169,7 @@ export class ReplicaMachine {
     });
   }
 
-  /** Nothing more of this life is recorded. */
+  /** Nothing more of this incarnation is recorded. */
   stopRecording(): void {
     this.#post({ type: 'stopRecording' });
   }
@@ -193,7 +193,7 @@ export class ReplicaMachine {
     this.#post({ type: 'stoppers', stoppers });
   }
 
-  /** Sets the prefixes of the keys whose changes it tells, also after a restart. It first tells their values. */
+  /** Sets the prefixes of the keys whose changes it reports, also after a restart. It first reports their values. */
   watch(prefixes: readonly string[]): void {
     this.#watched = prefixes;
     this.#post({ type: 'watch', prefixes });

@@ -57,7 +57,7 @@ import {
 import type { Platform } from '#runtime/platform/platform.ts';
 import { watchedSandbox } from './watched-sandbox.ts';
 
-/** How often a worker checks for news for the screens while more happens than heartbeats, in ms. */
+/** How often a worker checks for updates for the screens while more happens than heartbeats, in ms. */
 const publishMs = { live: 50, lecture: 100 } as const;
 
 type Boot = Extract<ToReplica, { type: 'boot' }>;
@@ -101,7 +101,7 @@ export class ReplicaProcess {
   #poller: Poller | null = null;
   /** Messages that came while the disk was being read. */
   #early: Live[] = [];
-  /** Resolves when the lies that were ordered last are loaded. */
+  /** Resolves when the lies that were requested last are loaded. */
   #liesLoaded: Promise<void> = Promise.resolve();
   #stoppers: Stoppers = [];
   #lies: LieShown[] = [];
@@ -126,7 +126,7 @@ export class ReplicaProcess {
   }
 
   onMessage(message: ToReplica): void {
-    // A section is news only if the replica's step on it is.
+    // A section wakes the poller only through the replica's step on it.
     if (message.type !== 'section') this.#poller?.wake();
     // As an error of the worker, a failure halts the replica. Otherwise it would be starting for ever.
     if (message.type === 'boot') void this.#start(message).catch(this.#platform.reportError);
@@ -256,7 +256,7 @@ export class ReplicaProcess {
     this.#poller.wake();
   }
 
-  /** Posts all news for the page. Returns for how many ms there will be none, unless the replica gets work. */
+  /** Posts all updates for the page. Returns for how many ms there will be none, unless the replica gets work. */
   #publish(running: Running): number {
     const { gate, feed, recorder } = running;
     this.#publishNews();

@@ -1,5 +1,5 @@
 /**
- * Decides when a replica's worker sends its page news for the screens: the trace, and the replica's copy of the store.
+ * Decides when a replica's worker sends its page updates for the screens: the trace, and the replica's copy of the store.
  */
 import type { ProtocolOutline } from '#protocols/shared/contract/protocol.ts';
 import type { Service } from '#protocols/shared/contract/service.ts';

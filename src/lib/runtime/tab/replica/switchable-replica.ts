@@ -9,7 +9,7 @@ export class SwitchableReplica implements AnyReplica {
   readonly #honest: AnyReplica;
   readonly #onSwitch: (behaviours: readonly Behaviour[]) => void;
   #current: AnyReplica;
-  /** Number of the last order. It cancels an earlier order whose lies are still being loaded. */
+  /** Number of the last request. It cancels an earlier request whose lies are still being loaded. */
   #order = 0;
 
   /** @param onSwitch called when the next step will be the first with other lies */

@@ -13,7 +13,7 @@ const perSenderMax = 6;
 export interface WaitingMessage {
   readonly id: number;
   readonly from: MemberId;
-  /** A message of a replica, requests of a client, or an order of this tab's user. */
+  /** A message of a replica, requests of a client, or an operation of this tab's user. */
   readonly what: MessageSummary | 'requests' | 'operation';
   readonly description: MessageDescription;
 }

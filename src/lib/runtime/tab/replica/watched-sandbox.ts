@@ -1,5 +1,5 @@
 /**
- * The only way to a sandbox in a replica's worker. From then on the worker tells its page that it is alive, and
+ * The only way to a sandbox in a replica's worker. From then on the worker sends heartbeats to its page, and
  * `ReplicaMachine` ends it if it falls silent.
  */
 import type { Sandbox } from '#protocols/shared/contract/sandbox.ts';

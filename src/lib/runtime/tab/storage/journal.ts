@@ -5,7 +5,7 @@
  * | field | meaning |
  * |---|---|
  * | number | one more than in the previous record; part of the database key |
- * | base | number of the first record of this journal; a fold starts a new journal at a new base |
+ * | base | number of the first record of this journal; a compaction starts a new journal at a new base |
  * | checksum | CRC-32 of cluster, base, number and body, so it also detects a moved record |
  * | body | JSON text of the writes |
  *
@@ -67,7 +67,7 @@ export function bodiesOf(writes: readonly Write[]): string[] {
   return bodies;
 }
 
-/** The bodies of a journal that says the same as `durable` and nothing else. */
+/** The bodies of a journal that holds `durable` and nothing else. */
 export function foldedBodies(durable: DurableState): string[] {
   return bodiesOf([...durable].map(([key, value]) => ({ type: 'put', key, value })));
 }

@@ -1,5 +1,5 @@
 /**
- * Notes about seats outside their databases: the seat of this tab in each room, and a list of all seats, for browsers
+ * Data about seats outside their databases: the seat of this tab in each room, and a list of all seats, for browsers
  * that cannot list their databases. Both are only hints. All versions share their keys and their form, so that a page
  * finds a seat of another version, and can say so.
  */

@@ -1,5 +1,5 @@
 /**
- * The page's access to the `identity` store of a seat's database. One record holds the seat's own facts, so that they
+ * The page's access to the `identity` store of a seat's database. One record holds the seat's metadata, so that its fields
  * change together. Beside it are small records of the room, such as the genesis chain. Every write is strict: once
  * acknowledged, it survives a crash of the machine.
  */
@@ -33,7 +33,7 @@ const factsSchema = v.object({
   lastSeen: counter,
 });
 
-/** The stored facts of a seat. */
+/** The stored metadata of a seat. */
 export type SeatFacts = Readonly<v.InferOutput<typeof factsSchema>>;
 
 export type RecordsOutcome =
@@ -97,7 +97,7 @@ export class SeatRecords {
     }
   }
 
-  /** Reads, changes and writes the facts in one transaction. */
+  /** Reads, changes and writes the metadata in one transaction. */
   update(change: (facts: SeatFacts) => SeatFacts): Promise<UpdateOutcome> {
     return this.#use(async (db): Promise<UpdateOutcome> => {
       const transaction = db.transaction('identity', 'readwrite', strict);

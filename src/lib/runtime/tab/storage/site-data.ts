@@ -1,14 +1,14 @@
 /**
- * Small notes that a page stores in its browser, outside the disks of its seats. A browser may refuse them at any
+ * Small values that a page stores in its browser, outside the disks of its seats. A browser may refuse them at any
  * moment: because of a setting or a private window, when space runs out, or when its owner clears the site's data.
- * Refused notes last as long as the page. Only this file uses `localStorage` and `sessionStorage`, because where they
+ * Refused values last as long as the page. Only this file uses `localStorage` and `sessionStorage`, because where they
  * are refused, even naming them throws.
  */
 import type { KeyValueStorage } from '#runtime/platform/platform.ts';
 
 class StoredNotes implements KeyValueStorage {
   readonly #storage: () => Storage;
-  /** Notes that the browser refused. */
+  /** Values that the browser refused. */
   readonly #refused = new Map<string, string>();
 
   constructor(storage: () => Storage) {
@@ -44,10 +44,10 @@ class StoredNotes implements KeyValueStorage {
   }
 }
 
-/** Notes of this browser, shared by all its tabs. */
+/** Values of this browser, shared by all its tabs. */
 export const browserStorage = new StoredNotes(() => localStorage);
 
-/** Notes of this tab. They survive a reload, and a duplicated tab starts with a copy. */
+/** Values of this tab. They survive a reload, and a duplicated tab starts with a copy. */
 export const tabStorage = new StoredNotes(() => sessionStorage);
 
 /** A channel between this browser's tabs; `null` if the browser refuses it. */

@@ -49,7 +49,7 @@
         <Text value={waiting} /><span class="unseen"> waiting</span>
       </b>{/if}
   </button>
-  <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions (it hears the clicks of its buttons) -->
+  <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions (it receives the clicks of its buttons) -->
   <div
     class="list stack tight"
     class:closed={!isOpen}

@@ -21,7 +21,7 @@ const share = 8;
 /** The longest such pause, in ms. */
 const pauseMsMax = 1_000;
 
-/** A screen without news for `afterMs` rests: it is drawn only every `everyMs`, to move its time bar. */
+/** A screen without changes for `afterMs` is idle: it is drawn only every `everyMs`, to move its time bar. */
 const resting = { afterMs: 30_000, everyMs: 8_000 } as const;
 
 type Page = Pick<PagePlatform, 'clock' | 'isHidden' | 'onTabEvent'>;
@@ -42,9 +42,9 @@ export class Redraw {
 
   /**
    * Calls `draw` when asked to, and every `everyMs`, since some texts say how long ago something was. While the screen
-   * is hidden or rests, it calls `keep` instead, for the history.
+   * is hidden or idle, it calls `recordHistory` instead.
    *
-   * @param keep returns whether the picture changes with time, so that the screen must not rest
+   * @param keep returns whether the picture changes with time, so that the screen is not idle
    */
   constructor(page: Page, draw: () => void, keep: () => boolean, everyMs: number) {
     this.#draw = draw;

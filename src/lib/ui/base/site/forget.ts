@@ -4,14 +4,14 @@ import { browserStorage, tabStorage } from '#runtime/tab/storage/site-data.ts';
 import { forgetOfflineCopy } from '#runtime/version/offline-copy.ts';
 import { browserPage } from '#runtime/platform/browser.ts';
 
-/** A static host may serve other pages from the same origin. Their notes are not ours to delete. */
+/** A static host may serve other pages from the same origin. Their storage items are not ours to delete. */
 const ourPrefix = 'synod';
-/** The editor keeps a text in the tab's notes while the browser's are full. */
+/** The editor saves a text in the tab's storage while the browser's storage is full. */
 const codePrefix = 'synod-code:';
 
 /**
- * Deletes all that this browser keeps about its person: seats with their keys and logs, and every note, such as the
- * name and the progress. A seat that a tab still uses stays, with the notes about it and the copy of Synod's files.
+ * Deletes all that this browser keeps about its person: seats with their keys and logs, and all items, such as the
+ * name and the progress. A seat that a tab still uses stays, with the items about it and the copy of Synod's files.
  *
  * @returns a sentence that says how it went
  */

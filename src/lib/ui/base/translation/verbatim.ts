@@ -95,7 +95,7 @@ function splitAt(ranges: readonly Range[], text: string): Piece[] {
   return pieces;
 }
 
-/** `text` in pieces that are prose and verbatim in turn. None is empty. */
+/** `text` in segments that are prose and verbatim in turn. None is empty. */
 export const splitVerbatim = (text: string): Piece[] => splitAt(verbatimRanges(text), text);
 
 /** Like {@link splitVerbatim}, and numbers are verbatim too. */

@@ -3,7 +3,7 @@ import { onMissingPart } from '#runtime/version/missing-parts.ts';
 import { siteVersion } from '#runtime/version/version.ts';
 import { upgradeNoteOf, type Standing, type UpgradeNoteKind } from './words.ts';
 
-/** A static host is upgraded without any sign. So a facilitator's tab asks this often, in ms. */
+/** A static host is upgraded without any sign. So a facilitator's tab polls this often, in ms. */
 const askEveryMs = 60_000;
 
 class Upgrade {
@@ -12,7 +12,7 @@ class Upgrade {
   #dismissed: UpgradeNoteKind | null = null;
   #isPartMissing = false;
   #standing: Standing | null = null;
-  /** Counts the questions to the site: only the answer to the last one counts. */
+  /** Counts the requests to the site: only the answer to the last one counts. */
   #asked = 0;
 
   /** Returns a function that stops watching. */

@@ -1,7 +1,7 @@
 /** What a tab says if a part of it does not load, or if it differs from its site or its room in version. */
 import type { SiteVersion } from '#runtime/version/version.ts';
 
-/** What matters of a tab's place in a room. */
+/** The role and the version status of a tab in a room. */
 export interface Standing {
   readonly isFacilitator: boolean;
   /** Signaling says that the room runs another version. */

@@ -5,7 +5,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import SignedValue from './SignedValue.svelte';
 
-  /** Two ledgers that decide one slot differently, who signed each, and which replicas the evidence names. */
+  /** Two logs that decide one slot differently, who signed each, and which replicas the evidence names. */
   interface Props {
     readonly fork: ForkView;
   }

@@ -74,7 +74,7 @@ export interface LiarView {
   readonly refusedBecause: string | null;
   readonly name: string;
   readonly lying: readonly Behaviour[];
-  /** Whether others are told that it lies. A written lie is told only after its first changed message. */
+  /** Whether others are told that it lies. A written lie is declared only after its first changed message. */
   readonly isDeclared: boolean;
   /** The last lie that its person has written, also if it has ended. */
   readonly own: OwnLieReport | null;

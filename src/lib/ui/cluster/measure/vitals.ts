@@ -1,4 +1,4 @@
-/** The figures of the sheet *Health*. */
+/** The numbers of the sheet *Health*. */
 import type { RoomSession } from '#runtime/room/session.ts';
 import type { SeatFolds } from '#ui/cluster/model/seat-fold.ts';
 import { nameTag } from '#ui/cluster/model/foreign/tags.ts';

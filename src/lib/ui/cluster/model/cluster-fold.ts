@@ -1,5 +1,5 @@
 /**
- * The picture of one epoch's cluster, folded from the cuts of its trace. It depends on nothing else, so it can show any
+ * The state of one epoch's cluster, built from the cuts of its trace. It depends on nothing else, so it can show any
  * moment of a trace.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
@@ -63,7 +63,7 @@ export class ClusterFold {
     return { chart: this.#chart, end: this.#chart.end };
   }
 
-  /** Whether `news` only confirm the picture: heartbeats, and the report of a machine that has not changed. */
+  /** Whether `update` only confirms the picture: heartbeats, and the report of a machine that has not changed. */
   isRepeated(news: SeatNews): boolean {
     const { summary, condition, settings, waiting, unstored } = this.seats.of(news.from);
     if (news.type === 'steps') return summary !== null && news.batch.events.every(isHeartbeat);
@@ -80,13 +80,13 @@ export class ClusterFold {
     this.asked.addCut(cut, protocolNamed(this.#setting.protocol));
   }
 
-  /** Compares the digests so far, and tells the first fork. See `Forks.look` for `isUnsafe`. */
+  /** Compares the digests so far, and logs the first fork. See `ForkDetector.check` for `isUnsafe`. */
   lookForFork(isUnsafe = false): void {
     const fork = this.forks.look(isUnsafe) && this.forks.found;
     if (fork) this.#eventWriter.reportedFork(fork);
   }
 
-  /** Takes back everything that `id` has said. */
+  /** Drops everything that `id` has reported. */
   forget(id: MemberId): void {
     this.seats.forget(id);
     this.flights.forget(id);
@@ -102,7 +102,7 @@ export class ClusterFold {
 
   #applyStore(copy: StoreCopy, now: number): void {
     if (this.#isOwn(copy.from)) return this.#stores.show(copy);
-    // A watcher also hears its own machine, which has no copy.
+    // A watcher also gets reports of its own machine, which has no copy.
     const others = this.seats.ids().filter((id) => id !== copy.from && !this.#isOwn(id));
     const isAlone = others.every((id) => now - (this.seats.of(id).heardAt ?? -Infinity) > staleMs);
     this.#stores.addCopy(copy, { isAlone });

@@ -36,9 +36,9 @@ export class Forks {
   readonly #said = new Map<ReplicaId, Map<string, readonly string[]>>();
   /** The places with more than one digest. */
   readonly #disputed = new Map<string, Place>();
-  /** Those of them with news since the last look. A guest can dispute hundreds, and a screen looks very often. */
+  /** Those with new digests since the last check. A guest can dispute hundreds, and a screen checks very often. */
   readonly #changed = new Set<string>();
-  /** What the last look was told; `null`: the next one must judge all disputed places. */
+  /** The argument of the last check; `null`: the next one must judge all disputed places. */
   #wasUnsafe: boolean | null = null;
   readonly #liars = new Set<ReplicaId>();
 
@@ -68,7 +68,7 @@ export class Forks {
     this.#liars.add(id);
   }
 
-  /** Takes back everything that `id` has reported. */
+  /** Drops everything that `id` has reported. */
   forget(id: ReplicaId): void {
     this.#said.delete(id);
     this.#wasUnsafe = null;

@@ -1,4 +1,4 @@
-/** Folds a replica's traces and its page's reports into its picture. */
+/** Tracks the state of a seat, from its replica's traces and its page's reports. */
 import { bentTicks, trueTicks, type ClockRate } from '#protocols/shared/contract/device-clock.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
@@ -13,7 +13,7 @@ import { reportMs } from '#runtime/room/reports.ts';
 import { ownReplica, type Witness } from '#runtime/room/witnesses.ts';
 import type { Condition, SeatView } from './seat.ts';
 
-/** After this long without news, in ms, the picture of a seat is out of date. */
+/** After this long without an update, in ms, the picture of a seat is out of date. */
 export const staleMs = 3 * reportMs + 500;
 
 /** Messages that one honest replica may have sent while the others were down. */
@@ -39,7 +39,7 @@ export class SeatFold {
   pace: TabPace | null = null;
   /** Messages that wait for it in a frozen room. */
   waiting = 0;
-  /** `performance.now()` of the last news; `null` before the first. */
+  /** `performance.now()` of the last update; `null` before the first. */
   heardAt: number | null = null;
   /** Messages sent before its last restart, as far as this screen knows. */
   #sentBefore: Totals = {};
@@ -158,9 +158,9 @@ export class SeatFold {
   }
 }
 
-/** The folds of one epoch's seats, made on first use. Screens read them when they publish. */
+/** The trackers of one epoch's seats, made on first use. Screens read them when they publish. */
 export class SeatFolds {
-  /** The weight of a seat's word. */
+  /** How far the reports of a seat are trusted. */
   readonly witness: (id: ReplicaId) => Witness;
   readonly #folds = new Map<ReplicaId, SeatFold>();
 
@@ -168,7 +168,7 @@ export class SeatFolds {
     this.witness = witness;
   }
 
-  /** The fold of `id`; an empty one if nothing is known yet. */
+  /** The tracker of `id`; an empty one if nothing is known yet. */
   of(id: ReplicaId): SeatFold {
     const known = this.#folds.get(id);
     if (known) return known;
@@ -187,12 +187,12 @@ export class SeatFolds {
     return sumOf(counts.filter(({ all }) => all <= most).map(({ sent }) => sent));
   }
 
-  /** What each seat says of itself, and the weight of its word. */
+  /** What each seat reports of itself, and how far it is trusted. */
   get witnesses(): readonly (Witness & Pick<SeatFold, 'summary'>)[] {
     return [...this.#folds].map(([id, { summary }]) => ({ summary, ...this.witness(id) }));
   }
 
-  /** The person of `id` was removed from the room: its fold shows nothing else any more. */
+  /** The person of `id` was removed from the room: its tracker shows nothing else any more. */
   forget(id: ReplicaId): void {
     this.#folds.delete(id);
     this.of(id).condition = 'removed';

@@ -1,6 +1,6 @@
 /**
  * The model: what every screen knows of a cluster, whether it is live, simulated or saved. Traces become seats (this
- * file), flights (flights.ts) and events (story/); cluster-fold.ts joins the three. Components take these values as
+ * file), messages (flights.ts) and events (events/). cluster-fold.ts joins the three. Components take these as
  * props and call back; they never hold a replica, a link or a socket. All times are milliseconds of
  * `performance.now()` on this page unless a comment says otherwise.
  */
@@ -34,7 +34,7 @@ export type Condition =
   | 'halted'
   /** The facilitator removed its person from the room. */
   | 'removed'
-  /** This screen has no news of it yet. */
+  /** This screen has no update from it yet. */
   | 'unknown';
 
 /** A learner gets the log and has no vote. A replica that is leaving counts until the change is done. */

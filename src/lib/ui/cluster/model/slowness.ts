@@ -37,7 +37,7 @@ export function slownessOf(heard: {
 /** `4.2 s`. */
 const seconds = (ms: number): string => `${(ms / 1_000).toFixed(1)} s`;
 
-/** The line for the event list when a tab reports its pace; `null` if there is nothing to tell. */
+/** The line for the event list when a tab reports its lag; `null` if there is nothing to log. */
 export function paceNews(
   who: string,
   before: TabPace | null,

@@ -15,7 +15,7 @@ export interface ProtocolPicture {
   readonly closeUp: () => Promise<{ readonly default: Component<CloseUpProps> }>;
   /** With clients and no log: loads the table that takes the place of the logs. */
   readonly copies: () => Promise<{ readonly default: Component<CopiesProps> }>;
-  /** With clients and no log: loads what finds the lost writes, so that their writers can be told. */
+  /** With clients and no log: loads what finds the lost writes, so that their writers can be notified. */
   readonly losses: () => Promise<{ readonly lostWrites: LostWritesOf }>;
   /** Loads the picture for a wall: fewer facts, in whole words. */
   readonly wall: () => Promise<WallPart>;

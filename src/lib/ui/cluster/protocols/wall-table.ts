@@ -42,7 +42,7 @@ export interface WallFacts {
   readonly switches: readonly string[];
   /** Whether the audience knows a word such as `ballot`. If not, the table shows no such number. */
   readonly knows: (word: string) => boolean;
-  /** Whether the step of a lesson is about this table. */
+  /** Whether a lesson's step focuses on this table. */
   readonly isAsked: boolean;
 }
 

@@ -1,11 +1,11 @@
-/** The printer's paper, cut into pieces that stand side by side. */
+/** The printer's paper, cut into sheets that stand side by side. */
 import type { ScenePaper } from '#runtime/hall/scene.ts';
 
 export interface Sheet {
   /** The number of its page, from 1. */
   readonly page: number;
   readonly isMixed: boolean;
-  /** Whether it goes on with the page of the piece before. */
+  /** Whether it goes on with the page of the sheet before. */
   readonly isContinued: boolean;
   readonly lines: ScenePaper['lines'];
 }

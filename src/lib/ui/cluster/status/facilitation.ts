@@ -133,7 +133,7 @@ function absenceOf(session: RoomSession, home: string): AbsenceView | null {
   return { home, names, goneMs, isAbandoned, hadBots, hadFrozen: Boolean(roomConfig?.frozen) };
 }
 
-/** The facilitator whom a screen names: the one who conducts the lessons, unless only another one is here. */
+/** The facilitator whom a screen names: the presenter of the lessons, unless only another one is here. */
 export function facilitatorToName({
   attendance,
   conductor,

@@ -23,7 +23,7 @@ export interface GroupView {
   readonly home: string;
 }
 
-/** An epoch that is ordered and has not begun. */
+/** An epoch that is requested and has not begun. */
 export interface NextEpochView {
   readonly epoch: number;
   /** `quorum`: the running cluster has to commit its end. `facilitator`: it has, and one has to sign the genesis. */

@@ -42,7 +42,7 @@ export function facilitatorNames({ facilitators }: FacilitationView): string {
   return shortList(names, names.length);
 }
 
-/** Says what an ordered epoch waits for. */
+/** Says what a requested epoch waits for. */
 export function nextEpochSentence(next: NextEpochView, { epoch, facilitator }: RoomHeader): string {
   if (next.waitsFor === 'facilitator') {
     return `Epoch ${epoch} has ended, so nobody can write. Epoch ${next.epoch} waits for a facilitator’s tab to start it.`;
@@ -51,7 +51,7 @@ export function nextEpochSentence(next: NextEpochView, { epoch, facilitator }: R
   return facilitator ? `${waits} An epoch that starts empty begins at once.` : waits;
 }
 
-/** For a room whose epoch has ended while no other is ordered. */
+/** For a room whose epoch has ended while no other is requested. */
 export function betweenSentence({ epoch, facilitator }: RoomHeader): string {
   const who = facilitator ? 'You' : 'A facilitator';
   return `Epoch ${epoch} has ended and the next has not begun: nobody can write. ${who} can start it with “New epoch”, under “Room”.`;

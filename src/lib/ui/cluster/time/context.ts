@@ -1,4 +1,4 @@
-/** Gives components the position in time of their room, so that whatever they list can link to its moment. */
+/** Gives components the time travel of their room, so that whatever they list can link to its moment. */
 import { getContext, setContext } from 'svelte';
 import type { LookBack } from './look-back.svelte.ts';
 

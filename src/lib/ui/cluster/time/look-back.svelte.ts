@@ -13,7 +13,7 @@ export type PlaybackRate = (typeof playbackRates)[number];
 
 /** How often the position moves while it plays, in ms. Messages in flight move by themselves. */
 const stepMs = 100;
-/** The facilitator's screen tells the others its position at most this often, in ms: dragging changes it all the time. */
+/** The facilitator's screen broadcasts its position at most this often, in ms: dragging changes it all the time. */
 const tellMs = 250;
 
 /** The time of a simulated cluster, which goes on only as far as somebody looks. */
@@ -79,7 +79,7 @@ export class LookBack {
   /** Updates {@link run}. Called whenever the room is drawn. */
   publish(): void {
     this.run = this.#options.run();
-    // News can change what is known of the past: a log arrives late, or an entry is removed.
+    // An update can change what is known of the past: a log arrives late, or an entry is removed.
     if (this.isOpen && this.picture) this.picture = pictureAt(this.run, this.position);
   }
 

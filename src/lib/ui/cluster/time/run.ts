@@ -1,5 +1,5 @@
 /**
- * A run: the pictures and events of a room, by time. A stage draws any moment of it. In a live room they come from the
+ * A room's history: its pictures and events, by time. A stage draws any moment. In a live room they come from the
  * traces that the screen received; a saved run (`ui/screens/saved-run`) and a simulated cluster (`ui/screens/alone`) are played for
  * them. Times are ms of `performance.now()`, so times before the page was loaded are negative; in a simulated cluster
  * they are its ticks.

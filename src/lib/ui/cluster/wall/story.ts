@@ -1,4 +1,4 @@
-/** What a wall tells of the running cluster: who told what to whom, and the moments on its time line. */
+/** For a wall: what a liar has sent to whom, and the marks on its time line. */
 import { shortList } from '#ui/base/kit/words/names.ts';
 import { isLeaderOf } from '#ui/cluster/model/backed.ts';
 import { isLeading, type SeatView } from '#ui/cluster/model/seat.ts';
@@ -43,7 +43,7 @@ function lieInLogs(seats: readonly SeatView[]): string {
   return sentences.findLast(Boolean) ?? '';
 }
 
-/** Every drawing looks at all pictures again. */
+/** A cache: every drawing reads all pictures again. */
 function remembered<T>(read: (picture: StagePicture) => T): (picture: StagePicture) => T {
   const known = new WeakMap<StagePicture, T>();
   return (picture) => {

@@ -29,7 +29,7 @@ export interface BotsView {
   readonly enough: number;
   /** How many bots are missing for that. */
   readonly missing: number;
-  /** Why no bot can be added, in words; `null` if one can. */
+  /** Why no bot can be added; `null` if one can. */
   readonly fullBecause: string | null;
 }
 
@@ -95,7 +95,7 @@ function giftsOf(
   }));
 }
 
-/** Who gets no vote in the next epoch by default: screens, and one bot for each newcomer. */
+/** The members that get no vote in the next epoch by default: screens, and one bot for each newcomer. */
 export function withoutAtFirst(
   members: readonly LobbyMember[],
   votes: (id: MemberId) => boolean,

@@ -34,7 +34,7 @@
     { field: 'duplicate', label: 'Sent twice', max: 1, step: 0.05, unit: '%' },
     { field: 'reorder', label: 'Out of order', max: 1, step: 0.05, unit: '%' },
   ];
-  /** A dial shows a share from 0 to 1, and a fault has it per mille. */
+  /** A slider shows a share from 0 to 1, and a fault has it per mille. */
   const scales = { ms: 1, '%': 1_000 } as const;
   const shown = (value: number, unit: 'ms' | '%') =>
     unit === 'ms' ? `${value} ms` : `${Math.round(value * 100)} %`;

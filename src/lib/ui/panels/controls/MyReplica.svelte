@@ -35,7 +35,7 @@
   const buttons = $derived(replica.buttons.map((button) => refusing(button, closedBecause)));
   const { count, outcome } = $derived(replica.forecast);
 
-  /** A phone has no room below the buttons, so the tray of a lying disk takes the place of the forecast. */
+  /** A phone has no room below the buttons, so the unstored writes of a lying disk replace the forecast. */
   const phone = new MediaQuery(media.phone);
 
   let panel: HTMLElement;

@@ -47,7 +47,7 @@ export interface ReplicaView {
   /** In the order on the screen. While the replica is down, Restart has the places of Crash and Pause. */
   readonly buttons: readonly ButtonView[];
   readonly forecast: Forecast;
-  /** Why this replica's disk cannot be wiped, in words; `null` if it can. */
+  /** Why this replica's disk cannot be wiped; `null` if it can. */
   readonly diskKeptBecause: string | null;
 }
 

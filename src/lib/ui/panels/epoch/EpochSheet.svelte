@@ -13,7 +13,7 @@
   import { count } from '#ui/base/kit/words/amounts.ts';
   import Text from '#ui/base/translation/Text.svelte';
 
-  /** Plans the next epoch: its voters, protocol, pace and initial state. */
+  /** Plans the next epoch: its voters, protocol, timing profile and initial state. */
   interface Props {
     readonly header: RoomHeader;
     readonly members: readonly LobbyMember[];

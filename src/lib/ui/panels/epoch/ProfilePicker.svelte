@@ -9,12 +9,12 @@
   import RadioCards from '#ui/base/kit/RadioCards.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
-  /** Chooses the pace of a cluster. Each choice says what it is good for. */
+  /** Chooses the timing profile of a cluster. Each choice says what it is good for. */
   interface Props {
     readonly protocol: RoomProtocolName;
     readonly chosen: PaceChoice;
     readonly onChoose: (pace: PaceChoice) => void;
-    /** The pace measured between the devices; `null` if nothing was measured. */
+    /** The profile measured between the devices; `null` if nothing was measured. */
     readonly measured?: PaceChoice | null;
     /** For guests: shows only what was chosen. */
     readonly fixed?: boolean;

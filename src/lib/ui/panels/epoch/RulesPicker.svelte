@@ -18,7 +18,7 @@
   import ProfilePicker from './ProfilePicker.svelte';
   import ProtocolPicker from './ProtocolPicker.svelte';
 
-  /** Chooses the protocol, the pace and the planted bug of a next epoch with so many `seats`. */
+  /** Chooses the protocol, the timing profile and the planted bug of a next epoch with so many `seats`. */
   interface Props {
     rules: Rules<Name>;
     readonly families: readonly Family<Name>[];

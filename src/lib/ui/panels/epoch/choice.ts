@@ -1,4 +1,4 @@
-/** What an epoch begins with: its protocol, pace, switches and seats. The pickers beside this file choose them. */
+/** What an epoch begins with: protocol, timing profile, switches and seats. The pickers in this folder choose them. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { PaceChoice } from '#protocols/shared/contract/timing.ts';
 import {
@@ -70,7 +70,7 @@ export function firstChoice(session: RoomSession): EpochChoice {
   };
 }
 
-/** Why the first epoch cannot start now, in words; `null` if it can. */
+/** Why the first epoch cannot start now; `null` if it can. */
 export function whyNotStart(session: RoomSession, hall: HallStatus): string | null {
   const { roomConfig } = session;
   const seats = [...firstSeats(session), ...firstGuests(session, hall)];

@@ -15,7 +15,7 @@
   import FreezeButton from './FreezeButton.svelte';
   import HallSwitch from './HallSwitch.svelte';
 
-  /** The tools that only a facilitator has: *Freeze*, and the other orders under *Room*. */
+  /** The tools that only a facilitator has: *Freeze*, and the other actions under *Room*. */
   interface Props {
     readonly header: RoomHeader;
     readonly members: readonly LobbyMember[];

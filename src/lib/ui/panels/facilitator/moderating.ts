@@ -1,4 +1,4 @@
-/** The facilitator's buttons for names, values and the wall. */
+/** The facilitator's actions for names, values and the wall. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { nameRule, parseName } from '#signaling/rules/names.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
@@ -25,7 +25,7 @@ export interface Moderating {
   giveNameBack(member: MemberId): Promise<void>;
   /** `member` is the person who was `was` on another device, and gets that name and score. */
   passOn(was: MemberId, member: MemberId): Promise<void>;
-  /** Who seems to be such a person. */
+  /** The members that seem to be such a person. */
   returners(): readonly ReturnerView[];
   /** Whether the room draws all names. */
   drawNames(drawn: boolean): Promise<void>;

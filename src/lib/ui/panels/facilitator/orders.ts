@@ -1,6 +1,6 @@
 /**
- * What a facilitator can order, from any screen: the lobby, the dock of a running room, *People* and lessons all press
- * these buttons. Most orders become a new room config (room/config). Errors are shown as sentences.
+ * The facilitator's actions. The lobby, the controls of a running room, *People* and lessons all call them. Most
+ * actions publish a new room config (room/config). Errors are shown as sentences.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { PaceChoice } from '#protocols/shared/contract/timing.ts';
@@ -16,7 +16,7 @@ import { type Moderating, moderatingOf } from './moderating.ts';
 import { plannedVoters, reseat, type Seating, seatingOf } from './seating.ts';
 import { type EpochChoice, firstChoice, firstGuests } from '#ui/panels/epoch/choice.ts';
 
-/** What the person at a screen may ask of the room. Each resolves when the order is written; what fails is said. */
+/** Each action resolves when its change is written. A failure is shown on the screen. */
 export interface FacilitatorActions extends Moderating, Seating {
   chooseProtocol(protocol: RoomProtocolName): Promise<void>;
   /** One of the protocol's switches, by its name. */

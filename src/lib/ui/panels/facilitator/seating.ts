@@ -1,4 +1,4 @@
-/** The facilitator's buttons for the hall: its switch, and seats for its guests outside lessons. */
+/** The facilitator's actions for the hall: its switch, and seats for its guests outside lessons. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { bringAndLink } from '#runtime/room/entry/hall-moves.ts';
@@ -24,7 +24,7 @@ export const plannedVoters = ({ roomConfig, run }: RoomSession): readonly Member
 
 const plannedRules = ({ roomConfig, run }: RoomSession) => roomConfig?.next?.draft ?? run?.genesis;
 
-/** Orders an epoch with these voters, and the same rules and state. Resolves to what went wrong; empty if nothing did. */
+/** Requests an epoch with these voters, and the same rules and state. Resolves to the error; empty if there is none. */
 export async function reseat(
   { session, facilitator }: RoomHandle,
   voters: readonly MemberId[],
@@ -50,7 +50,7 @@ export function seatingOf(visit: RoomHandle): Seating {
     return [...new Set([...voters().filter((id) => !replaced.includes(id)), ...people])];
   }
 
-  /** Guests take up to 20 s to arrive. Meanwhile this note names them, so that the order outlasts a reload. */
+  /** Guests take up to 20 s to arrive. Meanwhile this key stores their ids, so that the request survives a reload. */
   const awaitedNote = `synod-awaited/${session.options.code}/${session.id}`;
   const { tabStorage } = session.options.platform;
 
@@ -64,7 +64,7 @@ export function seatingOf(visit: RoomHandle): Seating {
     return problem || (late > 0 ? `${count(late, 'guest')} did not connect in time.` : '');
   }
 
-  // For a guest who is still in the hall, the order has had no effect.
+  // For a guest who is still in the hall, the request has had no effect.
   const awaited = tabStorage.get(awaitedNote)?.split(',') ?? [];
   tabStorage.drop(awaitedNote);
   const brought = session.door.hall?.members.filter((id) => awaited.includes(id)) ?? [];

@@ -6,7 +6,7 @@
   import SecondDevice from './SecondDevice.svelte';
   import type { PeopleSheetView } from './people.ts';
 
-  /** Who may give orders. The founder adds and withdraws deputies here. */
+  /** Lists the facilitators. The founder adds and withdraws deputies here. */
   interface Props {
     readonly view: Pick<PeopleSheetView, 'header' | 'members'>;
     readonly actions: FacilitatorActions;

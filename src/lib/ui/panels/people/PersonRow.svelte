@@ -10,7 +10,7 @@
     readonly actions: FacilitatorActions;
     /** Whether the hall must not read the name. */
     readonly isCovered: boolean;
-    /** More words about this person. */
+    /** More tags for this person. */
     readonly remarks?: readonly string[];
     /** The button that moves this person into the hall or out of it. */
     readonly move?: { readonly label: string; readonly press: () => void } | null;

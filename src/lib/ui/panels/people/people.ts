@@ -37,7 +37,7 @@ export interface PersonView {
 }
 
 export interface PeopleView {
-  /** In the order in which this tab heard of them, so that no row moves under a finger. */
+  /** In the order in which this tab learned of them, so that no row moves under a finger. */
   readonly all: readonly PersonView[];
   /** Whether the room draws the names. */
   readonly isDrawn: boolean;
@@ -102,7 +102,7 @@ export function asPerson({ id, name, isPresent, isRenamed }: GuestView): PersonV
 /** Without case and accents, which a facilitator may not be able to type. */
 const plain = (text: string): string => text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
 
-/** The guests whose names contain `sought`: raised hands in their order, then who sends too much, the others, the absent. */
+/** The guests whose names contain `query`: raised hands in their order, then flooders, the others, the absent. */
 export function foundIn({ guests, hands }: HallStatus, sought: string): readonly GuestView[] {
   const part = plain(sought.trim());
   const places = new Map(hands.map((id, place) => [id, place]));

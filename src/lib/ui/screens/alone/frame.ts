@@ -38,19 +38,19 @@ export interface ReplicaFrame extends ReplicaSettings {
   readonly unstored: Unstored | null;
   readonly hasLostWrites: boolean;
   readonly lying: readonly Behaviour[];
-  /** The last ones that it told, oldest first. */
+  /** Its latest lies, oldest first. */
   readonly lies: readonly (LieShown & { readonly number: number })[];
-  /** Its messages in all its lives. */
+  /** Its messages in all its incarnations. */
   readonly sent: Totals;
 }
 
 export interface Frame {
   readonly at: Ticks;
-  /** What led to it, in words: `S2 gets RequestVote from S1`. */
+  /** Its cause, as a sentence: `S2 gets RequestVote from S1`. */
   readonly cause: string;
   /** By machine. */
   readonly replicas: readonly ReplicaFrame[];
-  /** Packets between machines: on their way, and taken by a running replica since the last frame. */
+  /** Packets between machines: in flight, and received by a running replica since the last frame. */
   readonly transit: readonly Transit[];
   readonly arrived: readonly Transit[];
   /** Whether clocks stand still and packets wait. */

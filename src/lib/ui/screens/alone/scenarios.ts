@@ -1,4 +1,4 @@
-/** The ways to begin a simulated cluster: alone, with a scenario, with the script of a planted bug, or from a link. */
+/** The setups of a simulated cluster: for *Try alone*, a scenario, the script of a planted bug, or a link. */
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import type { Scenario, Version } from '#protocols/shared/checking/scenario.ts';
 import {
@@ -138,10 +138,10 @@ export function alone(protocol: ProtocolName, plan: Partial<AlonePlan> = {}): Op
   return { scenario: scenarioOf({ title, protocol, bug, world, steps, until: 0 }), at: 'running' };
 }
 
-/** By then, every protocol has its leader and its first decisions, at the pace of a lecture. */
+/** By then, every protocol has its leader and its first decisions, with the timing profile `lecture`. */
 const headStartTicks = 15_000;
 
-/** What *Try alone* opens with: a cluster that is at work already, so slow that people see each message. */
+/** What *Try alone* opens with: a cluster that runs already, so slow that people see each message. */
 export function atWork(protocol: ProtocolName): Opening {
   const { script } = withWriter(
     alone(protocol, { profile: 'lecture', entries: [] }),

@@ -27,7 +27,7 @@ export function simulatedTime(world: Shown, extended: () => void): SimulatedTime
     extended();
   }
 
-  /** Simulates until `look` gives another value. */
+  /** Simulates until `probe` returns another value. */
   function untilChanged(look: (timeline: Timeline) => unknown): number {
     resume();
     const { timeline } = world;
@@ -42,7 +42,7 @@ export function simulatedTime(world: Shown, extended: () => void): SimulatedTime
     resume,
     stops() {
       const { violation } = world.timeline.story;
-      // Captions tell of the violation themselves.
+      // Captions describe the violation themselves.
       const all = violation && world.stops.every(({ at }) => at < violation.at) ? [violation] : [];
       return [...world.stops, ...all].map(({ at }) => at);
     },

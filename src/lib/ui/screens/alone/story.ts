@@ -1,4 +1,4 @@
-/** What happens in a simulated cluster, in words: the list of events, the commands, and the space–time diagram. */
+/** Observes a simulation, and keeps its event log, its commands, its first violation and its space–time diagram. */
 import type { Script, ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import { ownerOf, type MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
@@ -102,7 +102,7 @@ export class Story {
     for (const one of machines) this.fold.steps.chart.become(one.self, conditionOf(one), step.at);
   }
 
-  /** Tells everything since the last call. */
+  /** Reports everything since the last call. */
   tell(): Told {
     const { simulation, forensics } = this.#playback;
     this.#flush();

@@ -31,7 +31,7 @@ import { nameIn } from './words.ts';
 const framesMax = 150_000;
 const ticksMax = 86_400_000;
 const unattendedTicksMax = 600_000;
-/** A frozen cluster gets this long to come to rest after a step. Some lies never let it. */
+/** A frozen cluster gets this long to settle after a step. Some lies never let it. */
 const restTicksMax = 500;
 const { packetsMax } = budgets.simulation;
 
@@ -61,7 +61,7 @@ export class Timeline {
   #change: 'a step' | 'events' | null = 'a step';
   #steppedAt: Ticks = 0;
   #attendedAt: Ticks = 0;
-  /** The last arrival of this tick, in words. */
+  /** The last arrival of this tick, as a sentence. */
   #reached = '';
   #lastLine = 0;
 
@@ -107,7 +107,7 @@ export class Timeline {
       this.#reports(replicas, this.frames[i - 1], told),
     );
     simulation.start();
-    // A replica that the script crashes at once still shows its state, and its start is told before the first step.
+    // A replica that the script crashes at once still shows its state, and its start is logged before the first step.
     this.#capture();
   }
 

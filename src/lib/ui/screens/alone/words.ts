@@ -1,4 +1,4 @@
-/** The steps of a script in words: for the list of events, and as the names of branches. */
+/** Describes the steps of a script: for the list of events, and as the names of branches. */
 import type { ScriptAction, Script } from '#protocols/shared/checking/schedule.ts';
 import type { Tone } from '#protocols/shared/contract/events.ts';
 import { describeCommand } from '#protocols/shared/contract/command-text.ts';
@@ -90,7 +90,7 @@ function endsFault(step: ScriptAction): boolean {
   return step.type === 'link' && !step.cut && !step.faults;
 }
 
-/** Words for the fields that are neither machines nor plain values. */
+/** Texts for the fields that are neither machines nor plain values. */
 function specialWords(step: ScriptAction, script: Script): Readonly<Record<string, string>> {
   if ('nth' in step) return { nth: step.nth === 0 ? 'a message' : `message ${step.nth + 1}` };
   switch (step.type) {

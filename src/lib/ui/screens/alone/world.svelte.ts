@@ -26,7 +26,7 @@ import { simulatedTime } from './simulated-time.ts';
 import { Timeline } from './timeline.ts';
 import { protocolOf } from './words.ts';
 
-/** How a world begins. */
+/** How a simulated cluster begins. */
 export interface Opening {
   readonly scenario: Scenario;
   /** `running`: it plays at once. `start`, `end`: it waits at that end of its script. */
@@ -115,7 +115,7 @@ export class World {
       for (const { steps, at: until } of versions[0]?.stops ?? []) {
         if (steps) this.#added(epoch, { ...script, steps: [...steps], until });
       }
-      // A run that never comes to rest is found out only after the end of its script.
+      // A run that never converges is detected only after the end of its script.
       const isJudgedLater = script.steps.some(({ type }) => type === 'heal');
       const end = isJudgedLater ? (timeline.story.violation?.at ?? script.until) : script.until;
       this.lookBack.show(at === 'start' ? 0 : end);

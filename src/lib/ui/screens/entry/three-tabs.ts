@@ -29,7 +29,7 @@ export const tabAddress = (group: string, name: TabName, query: string): string 
 export function openOtherTabs(query: string): string {
   const group = Math.random().toString(36).slice(2);
   const [own, ...others] = tabNames;
-  // With an opener, a tab would share this one's process, and get a copy of its notes about seats.
+  // With an opener, a tab would share this one's process, and get a copy of the seat ids in its session storage.
   for (const name of others) window.open(tabAddress(group, name, query), '_blank', 'noopener');
   return tabAddress(group, own, query);
 }
@@ -45,11 +45,11 @@ export interface TabNews {
   onInvited(address: string): void;
 }
 
-/** One tab's end of the channel. If the browser refuses channels, it hears nothing. */
+/** One tab's end of the channel. If the browser refuses channels, it receives nothing. */
 export class TabGroup {
   readonly #own: TabName;
   #channel: ReturnType<typeof openChannel>;
-  /** After the invitation, each tab leaves this page for the room, and that is no news. */
+  /** After the invitation, each tab leaves this page for the room, and does not announce that. */
   #isInvited = false;
 
   constructor(group: string, own: TabName, news: TabNews) {
@@ -66,7 +66,7 @@ export class TabGroup {
       if (data.name === own || present.has(data.name) === isHere) return;
       if (isHere) {
         present.add(data.name);
-        // The newcomer has missed what this tab said before.
+        // The newcomer has missed what this tab sent before.
         this.#tell({ type: 'here', name: own });
       } else present.delete(data.name);
       news.onPresent([...present]);

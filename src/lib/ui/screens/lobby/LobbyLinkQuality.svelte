@@ -15,7 +15,7 @@
   } from './link-quality.ts';
   import TripMatrix from './TripMatrix.svelte';
 
-  /** How well the devices reach each other, what would help, and the pace that suits them. */
+  /** How well the devices reach each other, what would help, and the timing profile that suits them. */
   interface Props {
     readonly header: RoomHeader;
     readonly members: readonly LobbyMember[];

@@ -16,7 +16,7 @@
   import SplitSheet from './SplitSheet.svelte';
   import { fewNames, groupWords } from './lobby-words.ts';
 
-  /** The choice of a seat, the protocol and the pace, and the button that starts the first epoch. */
+  /** The choice of a seat, the protocol and the timing profile, and the button that starts the first epoch. */
   interface Props {
     readonly header: RoomHeader;
     readonly members: readonly LobbyMember[];

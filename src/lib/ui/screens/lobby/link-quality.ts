@@ -1,4 +1,4 @@
-/** How well the devices of a room are connected: every pair, a remedy for the worst, and a suitable pace. */
+/** How well the devices of a room are connected: every pair, a remedy for the worst, and a timing profile. */
 import { tripMsMax, type MeasuredPace } from '#protocols/shared/contract/timing.ts';
 import type { LinkPath } from '#runtime/mesh/transport.ts';
 import type { DeviceReport } from '#runtime/room/entry/device.ts';
@@ -136,7 +136,7 @@ export function deviceNotes(members: readonly LobbyMember[]): readonly string[] 
   return notes.filter((note) => note !== '');
 }
 
-/** The pace for the slowest round trip between members who take a seat; `null` before it is measured. */
+/** The timing profile for the slowest round trip between members who take a seat; `null` before it is measured. */
 export function proposedPace(pairs: readonly PairQuality[]): MeasuredPace | null {
   const seated = pairs.filter(({ a, b }) => a.wantsSeat && b.wantsSeat);
   const worst = larger(...seated.map(({ worstMs }) => worstMs ?? undefined));

@@ -20,7 +20,7 @@ export interface SplitView {
   readonly drawable: readonly Drawn[];
   /** Names of the others who are here. */
   readonly undrawn: readonly string[];
-  /** Why the room cannot be split now, in words; `null` if it can. */
+  /** Why the room cannot be split now; `null` if it can. */
   readonly disabledBecause: string | null;
   /** `null`: the room is whole. */
   readonly groups: readonly GroupLine[] | null;
@@ -44,7 +44,7 @@ export function splitOf(session: RoomSession, signaling: SignalingView): SplitVi
   const groups = roomConfig?.split?.groups ?? null;
   const drawn = new Set<MemberId>(groups?.flatMap(({ members }) => members.map(({ id }) => id)));
   const up = new Set(mesh.links().flatMap(({ peer, state }) => (state === 'up' ? [peer] : [])));
-  // In a room too large for all links, members whose relayed messages arrive here hear of the draw, too.
+  // In a room too large for all links, members whose relayed messages arrive here learn of the draw, too.
   const isReached = (id: MemberId): boolean =>
     up.has(id) || (roomConfig?.relayed === true && relays.keyOf(id) !== null);
   // One silent socket must not block the draw, or be the one who runs a group.

@@ -11,7 +11,7 @@ import type { SplitView } from './split.ts';
 export interface LobbyView {
   readonly header: RoomHeader;
   readonly members: readonly LobbyMember[];
-  /** Why the first epoch cannot start now, in words; `null` if it can. */
+  /** Why the first epoch cannot start now; `null` if it can. */
   readonly startDisabledBecause: string | null;
   readonly split: SplitView;
   readonly bots: BotsView;

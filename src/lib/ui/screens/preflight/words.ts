@@ -1,4 +1,4 @@
-/** The results of the preflight in words, each with a remedy. */
+/** The results of the preflight as sentences, each with a remedy. */
 import type {
   DiskFinding,
   ServerFinding,
@@ -23,7 +23,7 @@ const fair = (text: string, remedy: string): Said => ({ tone: 'unknown', text, r
 const bad = (text: string, remedy: string): Said => ({ tone: 'fail', text, remedy });
 const waiting: Said = { tone: 'waiting', text: 'Looking…', remedy: '' };
 
-/** In ms. A timer that is later than this causes elections at the fast pace. */
+/** In ms. A timer that is later than this causes elections with the timing profile `fast`. */
 const lateMs = 150;
 
 export function checksOf(found: PreflightFindings): readonly CheckView[] {

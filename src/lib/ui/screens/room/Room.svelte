@@ -130,7 +130,7 @@
     display: flex;
   }
 
-  /* Closes the orders while their person looks back, and changes nothing else. */
+  /* Disables the facilitator's tools while their person looks back, and changes nothing else. */
   fieldset {
     display: contents;
   }

@@ -20,7 +20,7 @@
   const terms = $derived(room.screen.terms);
   const mine = $derived(seats.find((seat) => seat.mine));
   const self = $derived(mine?.id);
-  /** What it leads. Where the lead moves on with every decision, that is no news. */
+  /** The term or view that it leads; `null` also if the leader changes with every decision. */
   const era = $derived(
     mine?.summary?.role === 'leader' && terms.stillLeads ? mine.summary.term : null,
   );

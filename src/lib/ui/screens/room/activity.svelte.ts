@@ -62,10 +62,10 @@ export class ActivityController<
   /** Whether its code did not load. */
   hasFailed = $state(false);
   readonly ui: ActivityUi<Config, Instance>;
-  /** The room that this member's screen shows, and its orders. */
+  /** The room that this member's screen shows, and the facilitator's actions in it. */
   readonly visit: RoomHandle;
   readonly orders: FacilitatorActions;
-  /** The room whose room config has the config: for an activity of groups the big room, otherwise {@link visit}. */
+  /** The room that stores the activity's config: for an activity of groups the big room, otherwise {@link visit}. */
   readonly owner: RoomHandle;
   readonly #stopListening: () => void;
 

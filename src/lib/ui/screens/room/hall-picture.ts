@@ -21,7 +21,7 @@ type Seen = Pick<RoomView, 'header' | 'seats' | 'store'> & {
   readonly people: People;
 };
 
-/** Shows the hall `seen()` once a second, while this tab is its host. Returns a function that stops this. */
+/** Publishes `hostView()` to the hall once a second, while this tab is its host. Returns a function that stops this. */
 export function showInHall({ hall, session }: RoomHandle, seen: () => Seen): () => void {
   const { clock } = session.options;
   let timer: TimerHandle | null = null;
@@ -32,7 +32,7 @@ export function showInHall({ hall, session }: RoomHandle, seen: () => Seen): () 
     if (!hall.isHost || !session.isFacilitator) return;
     const now = seen();
     const { losses } = screenOf(now.header.protocol);
-    // The page has its own note for a part that does not load.
+    // The page has its own note for a chunk that does not load.
     if (losses && !lostWrites) losses().then((part) => (lostWrites = part.lostWrites), ignore);
     const lost = losses && lostWrites ? lostWrites(now.seats, now.people) : [];
     hall.showCluster(hallClusterOf(now, lost));

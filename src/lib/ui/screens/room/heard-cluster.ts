@@ -1,4 +1,4 @@
-/** One epoch's cluster as a live screen hears it: from other tabs, of which any may lie (T4). */
+/** One epoch's cluster as a live screen knows it: from the updates of other tabs, of which any may lie (T4). */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
@@ -30,12 +30,12 @@ export class HeardCluster {
     this.fold = new ClusterFold(epoch.setting, { eventWriter, asked });
   }
 
-  /** How long news wait for their causes, in ms. */
+  /** How long updates wait for their causes, in ms. */
   get patienceMs(): number {
     return this.#order.patienceMs;
   }
 
-  /** Takes news that arrived at `now`. Returns whether anything waits that changes the picture. */
+  /** Takes an update that arrived at `now`. Returns whether anything waits that changes the picture. */
   hear(news: SeatNews, now: number): boolean {
     const { setting, membership } = this.#epoch;
     const { members } = membership;
@@ -47,12 +47,12 @@ export class HeardCluster {
     return !this.#order.waiting.every((one) => this.fold.isRepeated(one));
   }
 
-  /** Folds everything that can be shown at `now`. With `Infinity`, nothing waits any longer. */
+  /** Applies everything that can be shown at `now`. With `Infinity`, nothing waits any longer. */
   advance(now: number, shownAt = now): void {
     this.fold.addCut(this.#order.next(now), shownAt);
   }
 
-  /** The facilitator removed `id`: nothing that it said is shown any more. Returns whether this is new. */
+  /** The facilitator removed `id`: nothing that it sent is shown any more. Returns whether this is new. */
   remove(id: MemberId): boolean {
     if (this.#removed.has(id)) return false;
     this.#removed.add(id);
@@ -61,7 +61,7 @@ export class HeardCluster {
     return true;
   }
 
-  /** Hears again whoever was removed, and is not among `removed` any more. */
+  /** Accepts updates again from each removed member that is no longer in `removed`. */
   readmitExcept(removed: readonly MemberId[]): void {
     for (const id of this.#removed) {
       if (removed.includes(id)) continue;

@@ -47,7 +47,7 @@ export class PictureHistory {
     this.#run = { moments: moments.slice(-most), events: view.events };
   }
 
-  /** Takes what `member` said of its replica out of all pictures. */
+  /** Takes what `member` reported about its replica out of all pictures. */
   forget(member: MemberId): void {
     /** The latest copy of another holder stands in for the copies of `member`. */
     let store: StoreView = { entries: [], total: 0, holder: 'nobody' };

@@ -21,7 +21,7 @@ import { linesOf } from './saved-run.ts';
 /** A message that arrives later than this, in ms, is not looked for. */
 const flightMsMax = 5_000;
 
-/** How many steps a life had taken at the moment, and how many when the messages of that moment had arrived. */
+/** How many steps an incarnation had taken at the moment, and how many when the messages of that moment had arrived. */
 interface Progress {
   readonly life: ReplayedLife;
   taken: number;

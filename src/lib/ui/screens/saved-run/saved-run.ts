@@ -51,7 +51,7 @@ export async function playSavedRun(
   return { ...played, zeroAt: origin };
 }
 
-/** The lines of one life after its head. It calls `pause` often, also while it passes the lines before them. */
+/** The lines of one incarnation after its header. It calls `pause` often, also while it passes the lines before them. */
 export async function* linesOf(
   file: Bytes,
   { start, lives }: LifePosition,

@@ -32,7 +32,7 @@ export interface PlayedRun extends RunOfPictures {
 
 /** Pictures kept. If there are more, they are further apart. */
 const momentsMax = 12_000;
-/** Steps without news get a picture this often, in ms, and times without steps this often. */
+/** Routine steps get a picture this often, in ms, and times without steps this often. */
 const quietMs = 100;
 const idleMs = 2_000;
 /** Pictures of one time without steps: a false time may lie centuries ahead. */
@@ -56,7 +56,7 @@ export class PlayedStage {
   #cluster = '';
   #fold: ClusterFold | null = null;
   #flights = new PlayedFlights([]);
-  /** The newest life of each replica of this epoch, and since when its state is not known any more. */
+  /** The newest incarnation of each replica of this epoch, and since when its state is not known any more. */
   #players = new Map<ReplicaId, { readonly player: Tracer; endedAt: number | null }>();
   readonly #lying = new Map<Tracer, readonly Behaviour[]>();
   /** What the next picture will show for the first time. */
@@ -65,7 +65,7 @@ export class PlayedStage {
   #apartMs = 0;
   #sent = 0;
 
-  /** `player` takes a step. All times are ms of `performance.now()`. */
+  /** `tracer` takes a step. All times are ms of `performance.now()`. */
   addStep(
     player: Tracer,
     { event, isNews }: { event: ShownEvent<unknown>; isNews: boolean },
@@ -84,7 +84,7 @@ export class PlayedStage {
     if (sinceMs >= Math.max(this.#apartMs, isNews ? 0 : quietMs)) this.#draw();
   }
 
-  /** From now on `player` lies in these ways. */
+  /** From now on `tracer` has these lies. */
   lie(player: Tracer, behaviours: readonly Behaviour[]): void {
     if (!this.#hasSeat(player)) return;
     const before = nothingDeclared;
@@ -96,7 +96,7 @@ export class PlayedStage {
     this.#draw([], true);
   }
 
-  /** The page of `player` claims evidence or a fork. It is shown only if it is valid. */
+  /** The page of `tracer` claims evidence or a fork. It is shown only if it is valid. */
   async prove({ member, genesis }: Tracer, message: unknown): Promise<void> {
     for (const news of (await this.#proofs.get(genesis.epoch)?.offer(member, message)) ?? []) {
       this.#now = this.#after(this.#now);
@@ -105,7 +105,7 @@ export class PlayedStage {
     }
   }
 
-  /** The machine of a player crashed, runs again, or runs with other settings. */
+  /** The machine of `tracer` crashed, runs again, or runs with other settings. */
   report(player: Tracer, condition: 'crashed' | 'running'): void {
     if (!this.#hasSeat(player)) return;
     const { member: from, incarnation, device } = player;
@@ -122,7 +122,7 @@ export class PlayedStage {
     this.#draw([{ news, heardAt: this.#now }]);
   }
 
-  /** Nothing more is known of `player`. */
+  /** Nothing more is known of `tracer`. */
   end(player: Tracer): void {
     const known = this.#players.get(player.member);
     if (known?.player === player) known.endedAt = this.#now;
@@ -174,7 +174,7 @@ export class PlayedStage {
     });
   }
 
-  /** Only seats speak on a stage (T4). */
+  /** A stage shows only the reports of seats (T4). */
   #hasSeat({ member, genesis }: Tracer): boolean {
     const seats = [...genesis.roster, ...(this.#moments.at(-1)?.picture.seats ?? [])];
     return seats.some(({ id }) => id === member);
@@ -207,7 +207,7 @@ export class PlayedStage {
     return Math.max(at, (this.#moments.at(-1)?.at ?? -Infinity) + instantMs);
   }
 
-  /** Adds a picture with everything until now, and with `news` of machines. */
+  /** Adds a picture with everything until now, and with these updates of machines. */
   #draw(news: readonly HeardTrace[] = [], isWarned = false): void {
     const genesis = this.#genesis;
     const fold = this.#fold;

@@ -25,7 +25,7 @@ const textBytesMax = 4_194_304;
 /**
  * The saved run in `bytes`, which are such a page or the run itself.
  *
- * @param pause called between the pieces
+ * @param pause called between the chunks
  * @throws if the page has no run
  */
 export async function runIn(

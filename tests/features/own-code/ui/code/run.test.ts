@@ -36,7 +36,7 @@ describe('a run in which a heartbeat clears a vote', () => {
     deliver(3, 2, 'RequestVote'),
   ]);
 
-  test('is told in plain sentences, and only its last step fails', () => {
+  test('is described in plain sentences, and only its last step fails', () => {
     expect(told(frames)).toEqual([
       'All replicas start.',
       'S3’s timer “election” fires. It is a candidate in term 1 and asks for votes.',

@@ -1,4 +1,4 @@
-/** Node has no `localStorage`, so every note is refused here, and lasts as long as the page. Real storage: `e2e/code`. */
+/** Node has no `localStorage`, so every write is refused here, and lasts as long as the page. Real storage: `e2e/code`. */
 import { beforeEach, expect, test } from 'vitest';
 import { browserStorage, tabStorage } from '#runtime/tab/storage/site-data.ts';
 import { Draft } from '#features/own-code/ui/editor/draft.svelte.ts';

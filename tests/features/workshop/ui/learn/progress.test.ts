@@ -61,7 +61,7 @@ test('a lesson is new, begun, and then done for good', () => {
   expect(standing()).toBe('done');
 });
 
-describe('damaged notes', () => {
+describe('damaged storage', () => {
   test.each(['', '{', 'null', '[]', '7', '{"done":"all","bookmark":3}'])(
     '%j is no progress',
     (text) => {

@@ -1,4 +1,4 @@
-/** A conductor sends the step of a lesson in which a disk is wiped, and says that bots act for everybody. */
+/** A presenter sends the step of a lesson in which a disk is wiped, and says that bots act for everybody. */
 import { expect, test } from 'vitest';
 import { TabControls } from '#runtime/room/controls.ts';
 import type { LessonMessage } from '#features/workshop/lessons/messages.ts';

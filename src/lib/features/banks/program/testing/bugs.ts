@@ -20,7 +20,7 @@ const bug = (name: string, breaks: string, wrong: Partial<BankRules>): BankBug =
 
 export const bankBugs: readonly BankBug[] = [
   bug('decide-by-put', 'SHI2', {
-    // The interface of programs offers no `put`, and the way between the banks would not carry it.
+    // The interface of programs offers no `put`, and the shard router would not forward it.
     decisionCommand: (key, wanted) =>
       wanted.state === 'commit'
         ? ({ op: 'put', key, value: recordText(wanted) } as unknown as ProgramCommand)

@@ -19,7 +19,7 @@ export class CommitChecks {
   readonly #knownTo = perReplica(() => ({
     /** It may commit up to this index, now or later, also after a crash. */
     proven: 0,
-    /** The highest `leaderCommit` that it has heard. */
+    /** The highest `leaderCommit` that it has received. */
     heard: 0,
     /** By follower: the highest index that it has confirmed in the current term. */
     confirmed: [] as number[],

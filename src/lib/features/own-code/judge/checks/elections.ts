@@ -18,13 +18,13 @@ import {
 } from './call.ts';
 import { hasIgnoredRequest } from './terms.ts';
 
-/** What one replica has done and heard in its current term. */
+/** What one replica has done and received in its current term. */
 class Ballot {
   readonly term: number;
   votedFor: number | null = null;
   /** The other replicas whose vote has reached it. */
   readonly voters = new Set<number>();
-  /** It has stood, and has not yet won, crashed, given up, or heard a leader. */
+  /** It has stood, and has not yet won, crashed, given up, or heard from a leader. */
   isStanding = false;
   hasHeardLeader = false;
   hasCrashed = false;

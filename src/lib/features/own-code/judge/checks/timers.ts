@@ -50,7 +50,7 @@ export class TimerChecks {
     votedIn: 0,
     /** How long it waited between two of its elections. */
     timeouts: [] as number[],
-    /** It has heeded a RequestVote just after it heard from a leader, so it does not follow §6. */
+    /** It has handled a RequestVote just after it heard from a leader, so it does not follow §6. */
     isHeedful: false,
     /** While it leads: when it began, and by follower when it last sent an Append. */
     lead: null as { readonly since: number; readonly sentAt: number[] } | null,

@@ -1,4 +1,4 @@
-/** Plays a run, and makes its film. */
+/** Plays a run, and records its trace. */
 import type { DiskChange } from '#protocols/own/calls.ts';
 import type { OwnEntry } from '#protocols/own/messages.ts';
 import { fieldsIn } from '#protocols/own/records.ts';
@@ -30,7 +30,7 @@ interface Shot extends MadeCall, Still {
   readonly logBefore: readonly OwnEntry[];
 }
 
-/** The calls that become one step of the film. */
+/** The calls that become one step of the trace. */
 interface Take extends Still {
   /** `null`: the cause of its first call. */
   readonly cause: FilmCause | null;
@@ -143,7 +143,7 @@ function takeOf(shot: Shot, cutOff: readonly number[]): Take {
 }
 
 /**
- * A healing can have thousands of calls. Its film shows the first ones that change something, and the last one of each kind
+ * A healing can have thousands of calls. Its trace shows the first ones that change something, and the last one of each kind
  * at each replica, which is the loop in which a stuck cluster turns. The calls between them become stretches.
  */
 function folded(shots: readonly Shot[], start: Still, cutOff: readonly number[]): Take[] {
@@ -159,7 +159,7 @@ function folded(shots: readonly Shot[], start: Still, cutOff: readonly number[])
   return withStretches(takes, start, (i) => shown.has(shots[i] as Shot));
 }
 
-/** A leader that waits for a whole timeout sends many heartbeats. If they are lost, a film shows the first and the last. */
+/** A leader that waits for a whole timeout sends many heartbeats. If they are lost, a trace shows the first and the last. */
 function withFewHeartbeats(takes: readonly Take[]): Take[] {
   return withStretches(takes, { at: 0, replicas: [] }, (i) => {
     const { replica, shots, replicas } = takes[i] as Take;
@@ -173,7 +173,7 @@ function withFewHeartbeats(takes: readonly Take[]): Take[] {
   });
 }
 
-/** Two or more takes in a row that are not shown become one stretch. The last take must be shown. */
+/** Two or more groups in a row that are not shown become one stretch. The last group must be shown. */
 function withStretches(
   all: readonly Take[],
   start: Still,
@@ -210,9 +210,9 @@ function hasChanged(before: Still, { id, replicas }: Shot): boolean {
   return role !== old.role || term !== old.term || log !== old.log || committed !== old.committed;
 }
 
-/** @param starts the number of takes that belong to the start */
+/** @param starts the number of groups that belong to the start */
 function stepsOf(takes: readonly Take[], starts: number): FilmStep[] {
-  /** By message: the take that sent it, and the last one that delivers it. */
+  /** By message: the group that sent it, and the last one that delivers it. */
   const ways = new Map<Posted, { readonly sent: number; arrived: number | null }>();
   for (const [i, { shots }] of takes.entries()) {
     for (const { posted, sent } of shots) {

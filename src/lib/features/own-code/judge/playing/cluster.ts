@@ -96,7 +96,7 @@ export class JudgedCluster {
   #characters = 0;
   #commands = 0;
 
-  /** @param watch hears each call, with the lines that ran */
+  /** @param watch gets each call, with the lines that ran */
   constructor(
     judged: JudgedFiles,
     run: Omit<JudgedRun, 'steps'>,
@@ -131,7 +131,7 @@ export class JudgedCluster {
       timing: judgedTiming,
       seed: replica.random.next(),
       records: replica.records,
-      // A film shows only lines of the student's file.
+      // A trace shows only lines of the student's file.
       isTraced: this.#watch !== null && !isNeighbour,
     });
     this.#call(replica, { type }, null);
@@ -197,7 +197,7 @@ export class JudgedCluster {
     );
     const { sent, timers, commits, hasRestartedTimer } = this.#perform(replica, step);
     applyWrites(replica.records, step.writes);
-    // A film has a copy of the whole disk after each write.
+    // A trace has a copy of the whole disk after each write.
     const disk = step.writes.length > 0 ? [...replica.records.values()] : [];
     this.#characters += JSON.stringify([step, disk]).length;
     const committed = commits.at(-1)?.index ?? (input.type === 'restart' ? 0 : before.committed);

@@ -10,7 +10,7 @@ const flightMs = 5;
 const goalMsMax = 50 * electionMax;
 const lastingMs = 2 * electionMax + 2 * heartbeat;
 
-/** What the cluster still owes, for a sentence that names how long the judge has waited. */
+/** A goal that the cluster has not met, for a sentence that names how long the judge has waited. */
 type Debt = (waited: string) => RuleBroken;
 
 export function playHealing(

@@ -1,6 +1,7 @@
 /**
- * Steers a run by what the replicas show, with moves such as "S1 wins an election". A move takes as many steps as the file
- * needs for it, and gives up if the file cannot get there. So the same script fits every file.
+ * Builds the schedule of a run step by step, by what the replicas show, with moves such as "S1 wins an election".
+ * A move takes as many steps as the file needs for it, and gives up if the file cannot get there. So the same template
+ * fits every file.
  */
 import { majority } from '#protocols/shared/contract/quorum.ts';
 import type { OwnMessage } from '#protocols/own/messages.ts';
@@ -218,13 +219,13 @@ export class Director {
   }
 }
 
-/** A way to steer one run. */
+/** How to build the schedule of one run. */
 export interface Plot {
   readonly replicas: number;
   readonly neighbours?: number[];
   readonly direct: (director: Director) => void;
 }
 
-/** The same script for clusters of each of these sizes. */
+/** The same template for clusters of each of these sizes. */
 export const withSizes = (sizes: readonly number[], direct: Plot['direct']): Plot[] =>
   sizes.map((replicas) => ({ replicas, direct }));

@@ -7,7 +7,7 @@ import { calmElections, troubledElections } from './prepared-elections.ts';
 import { calmLogs, crashPlots, troubledLogs } from './prepared-logs.ts';
 import { crashAfterDeliveries, randomRun } from './tactics.ts';
 
-/** The same script, and every follower crashes after each message. So whatever it has just learnt must be on its disk. */
+/** The same template, and every follower crashes after each message. So whatever it has just learnt must be on its disk. */
 const withCrashes = (plot: Plot): Plot => ({
   ...plot,
   direct(run) {

@@ -1,5 +1,5 @@
 /**
- * Shortens a failing run. A change is kept if the run still breaks the same rule. Steps are explicit, so removing one moves
+ * Shrinks a failing run. A change is kept if the run still breaks the same rule. Steps are explicit, so removing one moves
  * no other, and delta debugging (Zeller and Hildebrandt 2002) gets very far.
  */
 import type { JudgedFiles } from '../playing/cluster.ts';
@@ -83,7 +83,7 @@ function withoutReplica(run: JudgedRun, gone: number): JudgedRun {
   return { ...run, ...(neighbours && { neighbours }), replicas: run.replicas - 1, steps };
 }
 
-/** Steps that are easier to understand than `step`, which has the index `i`. The plainest comes first. */
+/** Steps that are easier to understand than `step`, which has the index `i`. The simplest comes first. */
 function plainerThan(step: RunStep, i: number): RunStep[] {
   if (step.type === 'request') {
     const counts = new Set([1, 2, step.count >> 1, step.count - 1]);

@@ -19,7 +19,7 @@ export type TrialOutcome =
   | { readonly type: 'hung' }
   | { readonly type: 'broken'; readonly why: string };
 
-/** A film, and the text whose lines it names. */
+/** A trace, and the text whose lines it names. */
 export interface ShownFilm {
   readonly film: Film;
   readonly source: string;

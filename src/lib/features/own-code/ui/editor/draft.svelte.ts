@@ -20,10 +20,10 @@ export class Draft {
   readonly #blank: DraftNote;
   /** As this tab last read or wrote it. */
   #note: DraftNote;
-  /** The text of a link. It is shown in place of the stored one, until it is edited or kept. */
+  /** The text of a link. It is shown in place of the stored one, until it is edited or saved. */
   #visitor = $state.raw<DraftText | null>(null);
   #visitorPassed = $state.raw<DraftNote['passed']>({});
-  /** The text of the last link. A check of it may end after the visit. */
+  /** The text of the last link. A check of it may end after the preview. */
   #visitedSource: string | null = null;
   #isSaved = $state(true);
   readonly #digest = $derived(sourceDigest(this.source));
@@ -101,7 +101,7 @@ export class Draft {
     this.#store((note) => ({ ...note, earlier: without(note.earlier, source) }));
   }
 
-  /** Notes that `source` has passed the stage or challenge `id`. A link's text earns nothing for this browser. */
+  /** Records that `source` has passed the stage or challenge `id`. A link's text earns nothing for this browser. */
   pass(id: string, source = this.source): void {
     const digest = sourceDigest(source);
     const isVisitors = source === this.#visitedSource && source !== this.#note.source;

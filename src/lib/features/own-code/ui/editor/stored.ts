@@ -1,4 +1,4 @@
-/** What this browser keeps of a file that somebody writes. A room reads it without loading the editor. */
+/** What this browser stores of a file that somebody writes. A room reads it without loading the editor. */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
@@ -17,7 +17,7 @@ const earlierTextSchema = v.object({
 });
 export type EarlierText = v.InferOutput<typeof earlierTextSchema>;
 
-/** One note, so that a browser never takes a new text and refuses the one that it replaces. */
+/** One record, so that a browser never takes a new text and refuses the one that it replaces. */
 const draftNoteSchema = v.object({
   ...textEntries,
   /** Newest first. */
@@ -37,7 +37,7 @@ export function readDraftNote(name: string): DraftNote | null {
   return read.success ? read.output : null;
 }
 
-/** Returns whether the browser has taken it. If not, the tab's own notes keep it over a reload: they have other space. */
+/** Returns whether the browser has taken it. If not, the tab's storage keeps it over a reload: it has its own quota. */
 export function writeDraftNote(name: string, note: DraftNote): boolean {
   const text = JSON.stringify(note);
   const isTaken = browserStorage.set(draftKey(name), text);

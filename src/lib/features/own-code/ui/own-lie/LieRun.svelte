@@ -13,7 +13,7 @@
   import { lieFindings } from './findings.ts';
   import type { LieCluster, LieFilm } from './outcome.ts';
 
-  /** The film of one trial: the ring at any moment, beside the findings, the logs or the events. */
+  /** The trace of one trial: the ring at any moment, beside the findings, the logs or the events. */
   interface Props {
     readonly film: LieFilm;
     readonly cluster: LieCluster;

@@ -7,7 +7,7 @@ export interface LieFinding {
   readonly tone: 'ok' | 'unknown' | 'fail';
   readonly title: string;
   readonly text: string;
-  /** The moment in the film, if it has one. */
+  /** The moment in the trace, if it has one. */
   readonly at?: number;
 }
 

@@ -1,4 +1,4 @@
-/** The addresses of the page: `#/code/lie/` and a protocol, a challenge, or the letters of a whole lie. */
+/** The addresses of the page: `#/code/lie/` and a protocol, a challenge, or the payload of a whole lie. */
 import * as v from 'valibot';
 import { lieCharactersMax } from '#protocols/shared/checking/behaviour.ts';
 import { familyOf, protocolNames } from '#protocols/registry.ts';

@@ -25,7 +25,7 @@ export interface LieTrial extends LieCluster {
 export interface LieSample extends ComparedStep {
   /** The liar, from 1. */
   readonly from: number;
-  /** The time in the film; `null` in a room. */
+  /** The time in the trace; `null` in a room. */
   readonly at: Ticks | null;
 }
 

@@ -1,4 +1,4 @@
-/** What a live replica's lie has sent, in the form that a film has. */
+/** What a live replica's lie has sent, in the form that a trial's trace has. */
 import type { ComparedStep } from '#runtime/lie/comparison.ts';
 import type { SamplesOfType } from './outcome.ts';
 

@@ -30,7 +30,7 @@ const samplesMax = { changed: 30, unchanged: 3 } as const;
 const pauseTicks = 500;
 
 /**
- * The same input gives the same film on every device.
+ * The same input gives the same trace on every device.
  *
  * @param told gets the share that is done, after every tick
  */
@@ -92,7 +92,7 @@ function timelineOf(script: Script, harness: AnyHarness): Timeline {
   return timeline;
 }
 
-/** At the pace of a lecture, with a client that keeps writing. It belongs to no replica. */
+/** With the timing profile of a lecture, with a client that keeps writing. It belongs to no replica. */
 function scriptOf({ protocol, switches, names }: LieTrial, harness: AnyHarness): Script {
   const nodes = names.length;
   const world = {

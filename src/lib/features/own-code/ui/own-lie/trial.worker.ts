@@ -4,7 +4,7 @@ import { loadSandbox } from '#runtime/sandbox/sandbox.ts';
 import type { LieFilm, LieTrial } from './outcome.ts';
 import { tryLie } from './trial.ts';
 
-/** The page hears of progress this often, in ms. Its watchdog waits for that. */
+/** The page gets progress this often, in ms. Its watchdog waits for that. */
 const tellMs = 100;
 
 serveInWorker<LieTrial, number, LieFilm>(async (trial, told) => {

@@ -1,4 +1,4 @@
-/** The page's side of trials: starts a worker for each, watches it, and keeps the last film. */
+/** The page's side of trials: starts a worker for each, watches it, and keeps the last result. */
 import {
   fileSilenceMsMax,
   silentFailure,

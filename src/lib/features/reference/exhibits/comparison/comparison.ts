@@ -23,7 +23,7 @@ import { aloneNames } from '#ui/screens/alone/scenarios.ts';
 
 /** Every message takes this long, and during the fault the client writes once in this time. */
 export const delayTicks = 100;
-/** A command that follows another by this time arrives just after a round trip, so it can carry the news of a commit. */
+/** A command that follows another by this time arrives just after a round trip, so it can announce a commit. */
 const roundTicks = 2 * delayTicks + 1;
 /** A run waits this long for something that should happen, and then goes on without it. */
 const patienceTicks = 60_000;
@@ -180,7 +180,7 @@ interface Sent {
   readonly isForDecision: boolean;
 }
 
-/** A cluster whose steps are decided while it runs, with notes of what it does. */
+/** A cluster whose steps are decided while it runs, with a record of what it does. */
 class Run {
   readonly simulation: Simulation;
   readonly sent: Sent[] = [];

@@ -13,14 +13,14 @@ const thresholds = honest.thresholdsOf(n, honest.faultsOf(n, 'crash'), 'crash');
 
 export type Coin = 'on' | 'off';
 
-/** One replica hears one vote. */
+/** One replica receives one vote. */
 export interface GameMove {
   readonly step: 'report' | 'proposal';
   readonly to: number;
   readonly from: number;
   readonly own: Bit | null;
   readonly heard: Bit | null;
-  /** `take`: it has no coin, and takes the report that it heard. */
+  /** `take`: it has no coin, and takes the report that it received. */
   readonly does: 'propose' | 'take' | Outcome['type'];
   /** What it proposes or wants then; `null` for no proposal, or while the coin is not flipped. */
   readonly value: Bit | null;

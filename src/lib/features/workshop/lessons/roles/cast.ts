@@ -60,7 +60,7 @@ export function castOf(
     const first = people.filter(({ id }) => id === holder);
     players = [...new Set([...first, ...shuffled])];
   }
-  // The facilitator's key signs the orders of the room, so its disk must stay. No lesson wipes that of L.
+  // The facilitator's key signs the room config, so its disk must stay. No lesson wipes that of L.
   // Its tab also ends sessions, so it must not be the one that sleeps or is cut off.
   const own = players.find(({ id }) => id === facilitator);
   if (own && (wipesDisks(lesson) || lesson.steps.some(({ look }) => look === 'sessions'))) {

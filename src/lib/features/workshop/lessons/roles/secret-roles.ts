@@ -1,5 +1,5 @@
 /**
- * Keeps the roles of a lesson with cards secret (T6). The conductor has the true cast. Everybody else gets one in which
+ * Keeps the roles of a lesson with cards secret (T6). The presenter has the true cast. Everybody else gets one in which
  * the letters follow the order of the ids, and each player gets its own true letter, sealed.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';

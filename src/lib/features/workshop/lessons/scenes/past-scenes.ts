@@ -1,5 +1,5 @@
 /**
- * The conductor does not send the scenes of past results: its message to all would grow with every step. Each tab keeps
+ * The presenter does not send the scenes of past results: its message to all would grow with every step. Each tab keeps
  * those that it has seen, for the workshop's file.
  */
 import type { LessonRecord, LessonRun, Workshop } from '../messages.ts';

@@ -27,7 +27,7 @@ const protocolsIn = ({ steps }: Lesson) => [
   ...new Set(steps.flatMap(({ cluster }) => cluster?.protocol ?? [])),
 ];
 
-/** `null` for an own text, and for what this version does not have. */
+/** `null` for a custom text, and for what this version does not have. */
 export function itemFacts(item: AgendaItem): ItemFacts | null {
   const lesson = lessonIn(item);
   if (lesson) {

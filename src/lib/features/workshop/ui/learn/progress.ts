@@ -1,6 +1,6 @@
 /**
  * Which lessons the person at this browser has finished, and where they stopped. The first page reads it, so this file
- * knows no lesson. Every call reads the browser's notes again: another tab may have changed them.
+ * knows no lesson. Every call reads local storage again: another tab may have changed it.
  */
 import * as v from 'valibot';
 import { browserStorage } from '#runtime/tab/storage/site-data.ts';

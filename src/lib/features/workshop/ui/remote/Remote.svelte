@@ -19,7 +19,7 @@
   import Notes from './Notes.svelte';
   import OnTheWall from './OnTheWall.svelte';
 
-  /** A lecturer's phone: above what to read, below the buttons for one thumb. The wall conducts. */
+  /** A lecturer's phone: above what to read, below the buttons for one thumb. The wall is the presenter. */
   interface Props {
     readonly screen: {
       readonly session: RoomSession;
@@ -50,7 +50,7 @@
       .join(', '),
   );
   const namedHandsMax = 3;
-  /** The list of hands has a limit, and the desk counts them all. */
+  /** The list of hands has a limit, and the status counts them all. */
   const hands = $derived(desk?.hands ?? 0);
   const handNames = $derived(
     hall.hands.slice(0, namedHandsMax).map((id) => session.moderation.nameOf(id)),

@@ -1,4 +1,4 @@
-/** The view of the cluster, and the means, that all tactics share. */
+/** The view of the cluster and the helpers that all tactics share. */
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { MessageSummary } from '#protocols/shared/contract/summary.ts';
 import type { Sent } from '../../packets.ts';

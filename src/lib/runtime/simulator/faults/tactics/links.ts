@@ -41,7 +41,7 @@ export function lag(hunter: Hunter): void {
 
 /**
  * Some replicas miss a proposal, and the votes of some others are lost. Then only these see a quorum of votes: they
- * prepare or lock alone, and their commits or precommits are lost too. The next proposal has other witnesses.
+ * prepare or lock alone, and their commits or precommits are lost too. The next proposal has other lock holders.
  */
 export function witness(hunter: Hunter): void {
   const { random, timeout, machines, timetable, simulation } = hunter;
@@ -59,7 +59,7 @@ export function witness(hunter: Hunter): void {
     const last = witnesses;
     witnesses = [];
     if (!random.chance(hitPerMille)) return;
-    // The last witnesses hold a lock. If they miss this proposal, another value can get a quorum.
+    // If the last lock holders miss this proposal, another value can get a quorum.
     const isRival = last.length > 0 && !last.includes(proposer) && random.chance(800);
     const deaf = isRival ? last : hunter.dispensable(hunter.othersThan(proposer));
     // Where leaders take turns, the next one then proposes that other value against the old locks.

@@ -17,7 +17,7 @@ import type { Tactic } from './strategy.ts';
 const acting: Partial<Record<Tactic, (hunter: Hunter) => void>> = {
   coup,
   sentry: sentryWith(0),
-  // Half of these sentries' reads rely on a lease. All clocks then keep time.
+  // Half of these reads rely on a lease. All clocks then keep time.
   lease: sentryWith(500),
   echo,
   aim,
@@ -38,7 +38,7 @@ const acting: Partial<Record<Tactic, (hunter: Hunter) => void>> = {
   collide,
 };
 
-/** Starts `tactics`. They put their steps on `timetable`. */
+/** Starts `tactics`. They put their steps on `planner`. */
 export function startTactics(
   simulation: Simulation,
   timetable: Timetable,

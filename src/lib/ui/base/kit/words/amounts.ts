@@ -1,4 +1,4 @@
-/** Counts and times in words. They are separate from `words.ts` because the first screen needs them too. */
+/** Formats counts and times. The first screen needs them too, so this file stays small. */
 
 /** `3 seats`, `1 seat`. */
 export function count(n: number, noun: string): string {

@@ -15,7 +15,7 @@ import { hasTags, replaceTags, type Tag } from './tags.ts';
 
 export const hiddenText = '(hidden)';
 
-/** Strings whose results are kept: the store is drawn with every frame. */
+/** Strings whose results are cached: the store is drawn with every frame. */
 const stringsMax = 4_096;
 
 /** A copy of plain data without tags. Parts without tags stay the same objects, and so do instances of classes. */
@@ -23,7 +23,7 @@ export type Untagged = <T>(data: T) => T;
 
 type Source = Pick<Moderation, 'rules' | 'names' | 'nameOf' | 'writers'>;
 
-/** Gives the filter for the orders and names of now. It stays the same function as long as its results hold. */
+/** Returns the filter for the current rules and names. It stays the same function while its results are valid. */
 export function filterOf(moderation: Source): () => Untagged {
   let filter = new Filter(moderation);
   return () => {

@@ -23,7 +23,7 @@ import { textTag, valueTag } from './tags.ts';
 
 type StoreNews = Extract<SessionEvent, { type: 'store' }>;
 
-/** The session that news comes from. */
+/** The session that emits the events. */
 interface NewsSource {
   readonly id: MemberId;
   readonly run: { readonly setting: { readonly protocol: RoomProtocolName } } | null;
@@ -55,7 +55,7 @@ export class Tagging {
   }
 
   /**
-   * `news` with tags.
+   * `event` with tags.
    *
    * @throws if it is a trace and the session has no epoch
    */

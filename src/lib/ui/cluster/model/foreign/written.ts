@@ -16,7 +16,7 @@ import { nameTag, textTag, valueTag } from './tags.ts';
 const rowsMax = 400;
 /** Writers that a row names. */
 const namedMax = 3;
-/** Values that one order hides for a part of them. More would push older orders out of the room config. */
+/** Values that are hidden at once for one of their parts. More would push older entries out of the room config. */
 const undividedMax = 16;
 
 /** It contains tags. */
@@ -92,7 +92,7 @@ function joinedRows(valueParts: ValueParts, others: readonly WrittenView[]): Wri
   return rows;
 }
 
-/** What the room config lacks to hide the values that have grown since a part of them was hidden. */
+/** The fingerprints that the room config lacks, for values that have grown since a part of them was hidden. */
 export function missingFingerprints({
   valueParts,
   rules,

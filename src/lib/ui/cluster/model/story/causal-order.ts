@@ -15,22 +15,22 @@ import type { SessionEvent } from '#runtime/room/session-events.ts';
 import { DeviceClock } from './device-clock.ts';
 
 /**
- * How long news wait for their causes, in ms. A replica that runs and is connected has sent a trace by then. In a large
+ * How long updates wait for their causes, in ms. A running, connected replica has sent a trace by then. In a large
  * room replicas report at different moments, so waiting would not help.
  */
 export const patienceOf = (voters: number): number => (voters > limits.smallRoomMax ? 0 : 1_000);
 
 /**
- * A step that took less than this to be heard, in ms, is not late, whatever other replicas say that they know of it.
+ * A step that took less than this to arrive, in ms, is not late, whatever other replicas say that they know of it.
  */
 const promptMs = 250;
-/** News of one seat that wait. With more, the oldest wait no longer: each new one makes a screen look at all of them. */
+/** Waiting updates of one seat. With more, the oldest wait no longer: each new one makes a screen scan them all. */
 const waitingMax = 128;
 
 /** Between two steps with the same time, in ms. */
 const instantMs = 0.001;
 
-/** News of one seat. */
+/** A session event about one seat. */
 export type SeatNews = Extract<SessionEvent, { type: 'steps' | 'machine' | 'faults' | 'store' }>;
 
 export interface HeardTrace {
@@ -48,7 +48,7 @@ export interface TracedStep {
 }
 
 export interface Cut {
-  /** The news of each seat are in the order in which they came. */
+  /** The updates of each seat are in the order in which they came. */
   readonly heard: readonly HeardTrace[];
   /** All steps in it, causes before effects. No two have the same time. */
   readonly steps: readonly TracedStep[];
@@ -74,7 +74,7 @@ interface Seat {
 /** The steps of a replica up to a moment. */
 type Cause = readonly [ReplicaId, LogicalMoment];
 
-/** The news that can be shown, by seat. */
+/** The updates that can be shown, by seat. */
 type Ready = ReadonlyMap<ReplicaId, readonly Waiting[]>;
 
 export class CausalOrder {
@@ -86,14 +86,14 @@ export class CausalOrder {
 
   /**
    * @param self the member whose screen it is.
-   * @param patienceMs how long news wait for their causes.
+   * @param patienceMs how long updates wait for their causes.
    */
   constructor(self: ReplicaId, patienceMs: number) {
     this.#self = self;
     this.patienceMs = patienceMs;
   }
 
-  /** Takes news that arrived at `now`, in ms on the clock of this screen. */
+  /** Buffers an update that arrived at `now`, in ms on the clock of this screen. */
   hear(news: SeatNews, now: number): void {
     const seat = this.#seat(news.from);
     const before = reach(seat, seat.waiting);
@@ -107,14 +107,14 @@ export class CausalOrder {
     seat.isDown = ['crashed', 'halted'].includes(news.report.condition);
   }
 
-  /** Drops the news of `id` that wait. Nobody waits for it any more. */
+  /** Drops the waiting updates of `id`. Nobody waits for it any more. */
   forget(id: ReplicaId): void {
     const seat = this.#seat(id);
     seat.waiting = [];
     seat.isDown = true;
   }
 
-  /** The news that were heard but not shown yet. */
+  /** The updates that were received but not shown yet. */
   get waiting(): readonly SeatNews[] {
     return [...this.#seats.values()].flatMap(({ waiting }) => waiting.map(({ news }) => news));
   }
@@ -241,6 +241,6 @@ export class CausalOrder {
 
 const latest = (a: LogicalMoment, b: LogicalMoment): LogicalMoment => (isLater(a, b) ? a : b);
 
-/** The moment up to which `seat` is shown once `news` are shown. */
+/** The moment up to which `seat` is shown once these updates are shown. */
 const reach = ({ shown }: Seat, news: readonly Waiting[] = []): LogicalMoment =>
   news.at(-1)?.reach ?? shown;

@@ -1,4 +1,4 @@
-/** Tells each commit once, when enough replicas have executed it. A busy replica shows only some of its steps. */
+/** Logs each commit once, when enough replicas have executed it. A busy replica shows only some of its steps. */
 import type { Command } from '#protocols/shared/contract/commands.ts';
 import { describeCommand } from '#protocols/shared/contract/command-text.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -28,12 +28,12 @@ interface Applied extends Witness {
 interface Seat extends Witness {
   /** The highest index that it says is committed. */
   readonly upTo: number;
-  /** By index, the entries that are not told yet. */
+  /** By index, the entries that are not logged yet. */
   readonly applied: Map<number, Applied>;
 }
 
 export class CommitLines {
-  /** The highest index that was told as committed. */
+  /** The highest index that was logged as committed. */
   told = 0;
   readonly #book: EventBook;
   readonly #witness: (id: ReplicaId) => Witness;

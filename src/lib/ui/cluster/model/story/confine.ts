@@ -1,5 +1,5 @@
 /**
- * Takes out of a seat's news what no replica can say (T4): replicas that have no seat, and a roster that cannot
+ * Removes from a seat's update what no replica can report (T4): replicas that have no seat, and a roster that cannot
  * change. What is left can be false, but only about its sender.
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';

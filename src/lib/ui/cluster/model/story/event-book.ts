@@ -9,10 +9,10 @@ export interface EventLine extends Partial<Pick<EventSentence, 'why' | 'folding'
   readonly id: number;
   /** Wall clock, ms since 1970. */
   readonly at: number;
-  /** The time when the screen showed it. If the news arrived late, the time when it happened. */
+  /** The time when the screen showed it. If the event arrived late, the time when it happened. */
   readonly moment: number;
   readonly about: readonly ReplicaId[];
-  /** The member on whose word alone it rests, if there is one. */
+  /** The member that alone has reported it, if there is one. */
   readonly saidBy?: MemberId | null;
   readonly text: string;
   readonly tone: Tone;
@@ -74,7 +74,7 @@ export class EventBook {
     return line.id;
   }
 
-  /** Drops the oldest line. A member that has said half of all lines displaces only its own. */
+  /** Drops the oldest line. A member that has reported half of all lines displaces only its own. */
   #dropOne({ saidBy }: EventLine): void {
     const own = saidBy ? this.#lines.filter((line) => line.saidBy === saidBy) : [];
     const place = own.length > linesMax / 2 ? this.#lines.indexOf(own[0] as EventLine) : 0;
@@ -89,7 +89,7 @@ export class EventBook {
     if (line) this.#lines = this.#lines.with(place, { ...line, ...words });
   }
 
-  /** Drops all lines that rest on the word of `member`. */
+  /** Drops all lines that only `member` has reported. */
   forget(member: ReplicaId): void {
     this.#times = this.#times.filter((_, i) => this.#lines[i]?.saidBy !== member);
     this.#lines = this.#lines.filter(({ saidBy }) => saidBy !== member);

@@ -25,12 +25,12 @@ interface Decision {
 }
 
 export class EventSelection {
-  /** Topics and decisions that came up, and whether they are told. */
+  /** Topics and decisions that came up, and whether they are logged. */
   readonly #known = new BoundedMap<string, boolean>(knownMax);
-  /** The last told decisions: who began them, and when. */
+  /** The last logged decisions: who began them, and when. */
   #recent: readonly Decision[] = [];
 
-  /** Whether to tell an event of the replica `from` that happened at `at`, in ms. */
+  /** Whether to log an event of the replica `from` that happened at `at`, in ms. */
   select({ topic, decision }: EventSentence, from: ReplicaId, at: number): boolean {
     if (decision !== null && !this.#isChosen(decision, { from, at })) return false;
     if (topic === null) return true;

@@ -1,4 +1,4 @@
-/** Turns the news of a session into lines of the event book. */
+/** Turns the events of a session into lines of the event log. */
 import { isTrueClock } from '#protocols/shared/contract/device-clock.ts';
 import type { Tone } from '#protocols/shared/contract/events.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -57,11 +57,11 @@ export class EventWriter {
   /** For this epoch. */
   #notes: NoteLines;
   #commits: CommitLines;
-  /** One line tells the facilitator's partition, so its single cuts get none. */
+  /** One line reports the facilitator's partition, so its single cuts get none. */
   #partition: Sides | null = null;
   readonly #delayToldAt = new Map<ReplicaId, number>();
 
-  /** @param witness the weight of a member's word; absent: the page simulates or plays all replicas */
+  /** @param witness how far a member's reports are trusted; absent: the page simulates or plays all replicas */
   constructor(
     book: EventBook,
     name: (id: ReplicaId) => string,
@@ -74,7 +74,7 @@ export class EventWriter {
     this.#name = name;
   }
 
-  /** The highest index that was told as committed. */
+  /** The highest index that was logged as committed. */
   get committed(): number {
     return this.#commits.told;
   }
@@ -101,21 +101,21 @@ export class EventWriter {
     }
   }
 
-  /** Tells the steps of replicas. */
+  /** Logs the steps of replicas. */
   tell(cut: Cut, name: RoomProtocolName): void {
     const protocol = protocolNamed(name);
     this.#notes.addCut(cut, protocol);
     this.#commits.addCut(cut, protocol.terms);
   }
 
-  /** Takes back everything that rests on the word of `member`. */
+  /** Drops everything that only `member` has reported. */
   forget(member: ReplicaId): void {
     this.#notes.forget(member);
     this.#commits.forget(member);
     this.#book.forget(member);
   }
 
-  /** Adds a line that rests on the word of its first member, unless that one has used up its share. */
+  /** Adds a line that only its first member reports, unless that member is over its rate limit. */
   #report(
     text: string,
     tone: Tone,
@@ -126,7 +126,7 @@ export class EventWriter {
     if (this.speakers.mayTell(saidBy)) this.#book.add({ text, saidBy }, tone, about, at);
   }
 
-  /** Tells declarations, convictions, doubtful claims and forks. */
+  /** Logs declarations, convictions, doubtful claims and forks. */
   forensics(
     news: Extract<SessionEvent, { type: 'declared' | 'convicted' | 'doubt' | 'forked' }>,
   ): void {
@@ -160,7 +160,7 @@ export class EventWriter {
     }
   }
 
-  /** Tells a fork for which there are only digests. Without two backed sides, it rests on the word of one seat. */
+  /** Logs a fork for which there are only digests. Without two backed sides, it relies on the report of one seat. */
   reportedFork(fork: ReportedFork): void {
     const about = [...new Set(fork.sides.flatMap(({ seats }) => seats))];
     const weak = fork.sides.filter(({ seats }) => !isBacked(seats.map(this.speakers.witness)));
@@ -171,7 +171,7 @@ export class EventWriter {
     this.#book.add({ text, saidBy }, 'warning', about);
   }
 
-  /** Tells unusual changes of the machine, the pace and the settings of `from`, as its tab reports them. */
+  /** Logs unusual changes of the machine, the lag and the settings of `from`, as its tab reports them. */
   seat(from: ReplicaId, before: SeatState, after: SeatState, at: number): void {
     const text = before.condition === after.condition ? null : conditions[after.condition];
     const tone = ['running', 'starting'].includes(after.condition) ? 'plain' : 'fault';
@@ -218,7 +218,7 @@ export class EventWriter {
     }
   }
 
-  /** Tells a change of this tab's link to the tab of `peer`. */
+  /** Logs a change of this tab's link to the tab of `peer`. */
   link({ peer, state, why, path, deviceAnswers }: LinkStatus): void {
     if (state === 'connecting' || !this.speakers.mayTell(peer)) return;
     const name = this.#name(peer);
@@ -233,7 +233,7 @@ export class EventWriter {
     if (state === 'up') this.#book.add(`Linked with ${name}${how}`, 'plain', [peer]);
   }
 
-  /** Tells if an epoch was undone by a room config that did not know it. Returns that sentence; empty if none was. */
+  /** Logs an epoch that a concurrent room config has undone. Returns that sentence; empty if there is none. */
   lostEpoch({ before, roomConfig }: Adopted): string {
     const ended = before?.genesis;
     const goesOn = roomConfig.genesis;

@@ -1,4 +1,4 @@
-/** Tells many events in few lines. The book keeps them all, so that each past moment is folded as it was then. */
+/** Collapses many events into few lines. The log has them all, so each past moment is collapsed as it was then. */
 import { list } from '#protocols/shared/contract/words.ts';
 import type { EventLine } from './event-book.ts';
 import type { SeatView } from '../seat.ts';
@@ -6,7 +6,7 @@ import type { SeatView } from '../seat.ts';
 /** More replicas than this are counted, not named. */
 const namedMax = 4;
 
-/** Folds only between other news, such as faults and commits, so that no effect moves before its cause. */
+/** Collapses only between other events, such as faults and commits, so that no effect moves before its cause. */
 export function folded(lines: readonly EventLine[]): EventLine[] {
   const stretches: EventLine[][] = [[]];
   for (const line of lines) {
@@ -37,7 +37,7 @@ function foldStretch(lines: readonly EventLine[]): EventLine[] {
   });
 }
 
-/** The last line up to `until` that is worth a caption: no single step of an election, and no news of a screen's link. */
+/** The last line up to `until` that is worth a caption: no single step of an election, and no link of a screen. */
 export function headlineOf(
   lines: readonly EventLine[],
   seats: readonly Pick<SeatView, 'id'>[],

@@ -1,5 +1,5 @@
 /**
- * Tells the notes of replicas. Most are about the replica itself, and name it. A note about the whole cluster is told
+ * Logs the notes of replicas. Most are about the replica itself, and name it. A note about the whole cluster is logged
  * as "Ana says: …" until enough seats confirm it (T4); in an honest room that happens at once or within a round trip.
  */
 import type { EventSentence } from '#protocols/shared/contract/events.ts';
@@ -14,7 +14,7 @@ import type { EventBook } from './event-book.ts';
 import { EventSelection, sceneOf } from './event-selection.ts';
 import type { Speakers } from './speakers.ts';
 
-/** Lines that wait for confirmation. The oldest then keeps the name of its speaker. */
+/** Lines that wait for confirmation. The oldest then keeps the name of its source. */
 const claimsMax = 128;
 
 interface Claim {

@@ -61,7 +61,7 @@ export class Proposals {
     this.#rules = protocolNamed(protocol).accountability;
   }
 
-  /** Evidence comes back after a reload, but old summaries do not. So the tab keeps its reports in this note. */
+  /** Evidence comes back after a reload, but old summaries do not. So the tab saves its reports under this key. */
   keepIn(notes: KeyValueStorage, note: string): void {
     this.#keep = (text) => void notes.set(note, text);
     const kept = v.safeParse(noteSchema, notes.get(note));
@@ -82,7 +82,7 @@ export class Proposals {
     }
   }
 
-  /** The reports on the proposals that this evidence names. They are kept from now on. */
+  /** The reports on the proposals that this evidence names. They are saved from now on. */
   about(convictions: readonly Evidence[], fork: ProvedFork | null): Reports {
     const votes = fork?.sides.flatMap((side) => side.votes.slice(0, 1)) ?? [];
     for (const { body } of [...convictions.flatMap(({ parts }) => parts), ...votes]) {

@@ -1,5 +1,5 @@
 /**
- * Pairs each received message with its sending. Messages have no ids in a trace, but every step carries a vector
+ * Matches each received message with the sent one. Messages have no ids in a trace, but every step carries a vector
  * clock. The receiver's clock tells how many steps the sender had taken when the message left.
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -73,7 +73,7 @@ export class Sendings {
     return sendings;
   }
 
-  /** The sending of the message that `to` received with `event`; `null` if it is not known. */
+  /** The sent message that `to` received with `event`; `null` if it is not known. */
   receive(to: ReplicaId, { from, message }: Receipt, event: ShownEvent<unknown>): Sending | null {
     const expected = this.#expected.get(from) ?? [];
     const steps = event.clock[this.#voters.indexOf(from)] ?? Infinity;

@@ -1,4 +1,4 @@
-/** The members whose news become lines: their names, the weight of their word, and their share of the list. */
+/** The members whose reports become lines: their names, how far they are trusted, and their rate limits. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isBacked, type Witness } from '#runtime/room/witnesses.ts';
 
@@ -13,7 +13,7 @@ export class Speakers {
   readonly name: (id: MemberId) => string;
   readonly witness: (id: MemberId) => Witness;
   readonly #now: () => number;
-  /** By member: when it has its whole share again, in ms. */
+  /** By member: when it may send a whole burst again, in ms. */
   readonly #fullAt = new Map<MemberId, number>();
 
   constructor(name: Speakers['name'], witness: Speakers['witness'], now: () => number) {

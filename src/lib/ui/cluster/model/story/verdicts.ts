@@ -64,7 +64,7 @@ export interface LedgerView {
   readonly signers: readonly { readonly id: MemberId; readonly name: string }[];
 }
 
-/** Two ledgers that contradict each other, and the verdict of forensics. */
+/** Two logs that contradict each other, and the verdict of forensics. */
 export interface ForkView {
   /** `slot 3`. */
   readonly what: string;

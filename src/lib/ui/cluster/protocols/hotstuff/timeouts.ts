@@ -11,7 +11,7 @@ function whoGaveUp(view: number, { witnesses }: DrawnTree): number[] {
   return [...new Set(places)].sort((a, b) => a - b);
 }
 
-/** Who gives up the current view, by the timeouts of the foremost replica: a quorum of them ends it. */
+/** Who gives up the current view, by the timeouts of the most advanced replica: a quorum of them ends it. */
 function givingUpNow({ foremost: { tree } }: DrawnTree): readonly number[] {
   return tree.timeouts?.view === tree.view ? tree.timeouts.signers : [];
 }

@@ -1,6 +1,6 @@
 /**
  * The broken rules of a cluster of files, in sentences. A seat is blamed only for what its own audit reports (T4). What
- * takes two seats is told as their reports, since either of them may be false.
+ * takes two seats is shown as their reports, since either of them may be false.
  */
 import type { Breach } from '#protocols/own/room-outline.ts';
 import { shortList } from '#ui/base/kit/words/names.ts';

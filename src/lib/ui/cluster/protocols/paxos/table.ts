@@ -64,7 +64,7 @@ function deedsIn(seat: Seat, slot: number): readonly Deed[] {
 const slotsAheadMax = 2;
 const turnsAheadMax = 8;
 
-/** The slots that the summaries tell of, ascending. */
+/** The slots that the summaries mention, ascending. */
 export function slotsOf(seats: readonly Seat[]): number[] {
   const slotsIn = (seat: Seat): readonly number[] => {
     const { deeds = [], steps = 0 } = detailIn(seat) ?? {};
@@ -213,7 +213,7 @@ function verdictOf(
   return `This screen does not hear ${list(unheard)}, so it cannot tell whether a value is chosen.`;
 }
 
-/** The clock looks at the same pictures again with each new one. */
+/** A cache: the timer reads the same pictures again with each new one. */
 const tables = new WeakMap<Moment['picture'], BallotGrid>();
 
 /** When the pictures up to `now` first showed a chosen value in `slot`, and first a replica that knows it. */

@@ -9,7 +9,7 @@
 
   /** The client of this tab: sends commands, typed as a line or in fields. */
   interface Props {
-    /** The ways in which the room's protocol can serve a read. */
+    /** The read modes that the room's protocol supports. */
     readonly ways: readonly Served[];
     readonly onSend: (command: ClientCommand) => void;
     /** Why nothing can be sent; `null` when it can. */

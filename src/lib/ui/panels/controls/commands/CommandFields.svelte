@@ -7,7 +7,7 @@
 
   /** The same commands as a form, easier on a phone: an operation and its fields. */
   interface Props {
-    /** The ways in which the room's protocol can serve a read. */
+    /** The read modes that the room's protocol supports. */
     readonly ways: readonly Served[];
     readonly onSend: (command: ClientCommand) => void;
     readonly onProblem: (problem: string) => void;
@@ -30,7 +30,7 @@
 
   function submit(event: SubmitEvent) {
     event.preventDefault();
-    // The next epoch may run a protocol that supports fewer ways to read.
+    // The next epoch may run a protocol that supports fewer read modes.
     const result = checked(commandFrom(op, texts, ways.includes(read) ? read : 'log'));
     onProblem(result.ok ? '' : result.error);
     if (result.ok) onSend(result.command);

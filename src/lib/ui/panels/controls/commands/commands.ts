@@ -1,4 +1,4 @@
-/** The one-line language of the command bar. */
+/** Parses and validates the one-line language of the command bar. */
 import * as v from 'valibot';
 import type { Served } from '#protocols/shared/contract/client.ts';
 import { partsOfWording } from '#protocols/shared/contract/command-text.ts';
@@ -20,7 +20,7 @@ export type Parsed =
 const alternatives = new Intl.ListFormat('en-GB', { type: 'disjunction' });
 const fail = (error: string): Parsed => ({ ok: false, error });
 
-/** Sample commands for the quick buttons, in a room that serves reads in these `ways`. */
+/** Sample commands for the quick buttons, in a room with these read modes. */
 export function quickFor(ways: readonly Served[]): readonly string[] {
   const [way] = ways.filter((one) => one === 'index' || one === 'quorum');
   const outside = way ? [`get colour by ${way}`] : [];
@@ -43,9 +43,9 @@ export function helpFor(line: string): string | undefined {
 
 /**
  * Reads a command as its row in the table of commands says, such as `cas colour = teal -> plum`. A `get` may end with
- * the way in which it is served: `get colour by index`.
+ * its read mode: `get colour by index`.
  *
- * @param ways in which the room's protocol can serve a read
+ * @param ways the read modes that the room's protocol supports
  */
 export function parseCommand(line: string, ways: readonly Served[]): Parsed {
   const [, name = '', rest = ''] = /^\s*(\S+)(?:\s+(.*\S))?\s*$/s.exec(line) ?? [];
@@ -56,7 +56,7 @@ export function parseCommand(line: string, ways: readonly Served[]): Parsed {
   return texts ? checked(commandFrom(op, texts)) : fail(`Write it as: ${usageOf(op)}`);
 }
 
-/** Reads `colour` or `colour by lease`. Without a way, the read goes through the log. */
+/** Reads `colour` or `colour by lease`. Without a mode, the read goes through the log. */
 function parseGet(rest: string, ways: readonly Served[]): Parsed {
   const [, key = rest, way = 'log'] = /^(.+)\s+by\s+(\S+)$/s.exec(rest) ?? [];
   const read = ways.find((known) => known === way.toLowerCase());

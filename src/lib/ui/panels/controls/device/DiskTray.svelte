@@ -9,7 +9,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { isGone, type SeatView } from '#ui/cluster/model/seat.ts';
 
-  /** The writes that a lying disk keeps in memory, as a tray that fills. A crash tips it over. */
+  /** The writes that a lying disk keeps in memory, drawn as a tray that fills. A crash tips it over. */
   const { seat }: { readonly seat: SeatView } = $props();
   const sheetsMax = 6;
   const writes = $derived(seat.unstored?.writes ?? 0);

@@ -123,7 +123,7 @@
     border-style: dashed;
   }
 
-  /* On a phone, four buttons leave too little room, and go below the words. */
+  /* On a phone, four buttons leave too little room, and go below the text. */
   .words {
     display: block;
     flex: 1 1 10rem;

@@ -1,4 +1,4 @@
-/** By hand, in a frozen room: the steps that a person can take next for their own replica, in words. */
+/** By hand, in a frozen room: the steps that a person can take next for their own replica. */
 import type { Terms } from '#protocols/shared/contract/terms.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { CommandLine } from '#ui/cluster/model/story/commands.ts';
@@ -47,7 +47,7 @@ export function handOf(
   return { messages, total: run.waiting.total, timers: [...ofReplica, ...ofClient] };
 }
 
-/** Unlike in the simulator, commands and the person's own orders wait too. */
+/** Unlike in the simulator, commands and the person's own operator requests wait too. */
 function wordsFor(message: WaitingMessage, terms: Terms, tagging: Tagging): MessageWords {
   const { from, what } = message;
   const writer = what === 'requests' ? from : null;
@@ -59,7 +59,7 @@ function wordsFor(message: WaitingMessage, terms: Terms, tagging: Tagging): Mess
   return messageWords(terms, nameTag(from), [{ summary: what, fields: text }]);
 }
 
-/** Takes a step, and tells everybody, so that the freeze does not lapse. */
+/** Takes a step, and broadcasts that, so that the freeze does not lapse. */
 export function stepByHand({ run, freeze, router }: RoomSession, step: HandStep): void {
   if (!freeze.isByHand) return;
   run?.step(step);

@@ -3,7 +3,7 @@
   import { branchTreeOf, type BranchNode } from './branches.ts';
   import type { World } from '../world.svelte.ts';
 
-  /** All ways that the run went, as a tree for each epoch. */
+  /** All branches of the run, as a tree for each epoch. */
   const { world, onCompare }: { world: World; onCompare: () => void } = $props();
   const of = (epoch: number) => world.branches.filter((branch) => branch.epoch === epoch);
   const trees = $derived(

@@ -97,7 +97,7 @@ export function* whatDecided(timeline: Timeline, other: Timeline | null): Work<D
   };
 }
 
-/** The step after which the run failed to come to rest, if it did. Its only future is to heal it earlier. */
+/** The step after which the run failed to converge, if it did. Its only future is to heal it earlier. */
 const healOf = ({ story, script }: Timeline) =>
   story.violation?.id === 'I17' ? script.steps.find(({ type }) => type === 'heal') : undefined;
 

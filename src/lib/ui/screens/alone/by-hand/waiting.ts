@@ -18,7 +18,7 @@ import { messagesIn, type WorldCast } from '../picture.ts';
 
 type Steps = readonly ScriptAction[];
 
-/** Packets shown for one machine. A script can put thousands on their way. */
+/** Packets shown for one machine. A script can put thousands in flight. */
 const packetsShownMax = 60;
 
 /** What can happen to `machine` next, at tick `now`. */

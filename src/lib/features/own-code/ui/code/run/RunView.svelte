@@ -16,7 +16,7 @@
   import StepDetails from './StepDetails.svelte';
   import { stepWords } from './words.ts';
 
-  /** Steps through a film. It opens at the failure, or at the start if there is none. It runs no code. */
+  /** Steps through a trace. It opens at the failure, or at the start if there is none. It runs no code. */
   interface Props {
     readonly film: Film;
     /** Gets the lines of the step that is shown. Step 0 is the start. */
@@ -35,7 +35,7 @@
   );
   let current = $derived(film.failure ? Math.max(0, last) : 0);
   const frame = $derived(frames[current]);
-  /** A new film does not play by itself. */
+  /** A new trace does not play by itself. */
   let playing = $state.raw<readonly unknown[] | null>(null);
   const isPlaying = $derived(playing === frames && current < last);
 

@@ -1,4 +1,4 @@
-/** A film as the screen steps through it. */
+/** A trace as the screen steps through it. */
 import type { Film, FilmReplica, FilmStep } from '#features/own-code/judge/film.ts';
 import type { BrokenRule } from '#features/own-code/judge/rules.ts';
 

@@ -1,4 +1,4 @@
-/** The steps of a run in plain sentences. They tell only what the film shows. */
+/** The steps of a run in plain sentences. They say only what the trace shows. */
 import { sharedLength } from '#features/own-code/judge/checks/call.ts';
 import type { FilmMessage, FilmReplica } from '#features/own-code/judge/film.ts';
 import { latency } from '#ui/base/kit/words/durations.ts';

@@ -9,7 +9,7 @@ export interface TypesRequest {
   readonly question: TypesQuestion;
 }
 
-/** `stopped`: the worker did not load, or a question took too long. */
+/** `stopped`: the worker did not load, or a query took too long. */
 export type TypesState = 'loading' | 'ready' | 'stopped';
 
 const watchEveryMs = 250;
@@ -18,7 +18,7 @@ export class TypesClient {
   readonly #worker: Worker;
   readonly #onState: (state: TypesState) => void;
   readonly #watchdog: ReturnType<typeof setInterval>;
-  /** One for each open question, oldest first. */
+  /** One for each pending query, oldest first. */
   readonly #waiting: ((answer: unknown) => void)[] = [];
   #silence = new Stopwatch();
   #isReady = false;

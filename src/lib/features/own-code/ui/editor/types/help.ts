@@ -18,7 +18,7 @@ function drawMeaning({ signature, comment }: NameMeaning): HTMLElement {
   return box;
 }
 
-/** @param onChecked hears of each finished check */
+/** @param onChecked called after each finished check */
 export function typesHelp(
   types: TypesClient,
   declarations: string,

@@ -1,4 +1,4 @@
-/** Answers questions about one file with TypeScript's language service. It reads the file, and never runs it. */
+/** Answers queries about one file with TypeScript's language service. It reads the file, and never runs it. */
 import { createSystem, createVirtualTypeScriptEnvironment } from '@typescript/vfs';
 import ts from 'typescript';
 

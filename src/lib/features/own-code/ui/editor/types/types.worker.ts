@@ -1,4 +1,4 @@
-/** TypeScript, away from the page's thread. It says that it is ready, and then answers each question in order. */
+/** TypeScript, away from the page's thread. It says that it is ready, and then answers each query in order. */
 import type { TypesRequest } from './client.ts';
 import { createTypesService } from './service.ts';
 
@@ -23,6 +23,6 @@ self.onmessage = ({ data: { kind, question } }: MessageEvent<TypesRequest>) => {
   }
 };
 
-// The first question reads the library, which takes longer than any later one.
+// The first query reads the library, which takes longer than any later one.
 service.problems({ source: '', declarations: '', at: 0 });
 self.postMessage('ready');

@@ -29,7 +29,7 @@ export const theDiskThatLied: Lesson = {
   steps: [
     {
       title: 'Write',
-      // At a faster pace, a short stall causes an election, and the lying disk forgets that term too.
+      // With a faster timing profile, a short stall causes an election, and the lying disk forgets that term too.
       cluster: { protocol: 'raft', seats: 3, pace: 'lecture' },
       ask: {
         given:

@@ -16,7 +16,7 @@ import {
 import { bars, barsSoFar, factAbout, stated } from '../../scenes/show.ts';
 
 const slowMs = 1_000;
-/** `ticksOfSilence` at this pace: then the client at a silent leader sends its write to a second replica. */
+/** `ticksOfSilence` in this timing profile: then the client at a silent leader sends its write to a second replica. */
 const silenceMs = 750;
 const timeoutMs = 500;
 const attemptsMax = 10;

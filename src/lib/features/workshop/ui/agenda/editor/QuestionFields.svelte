@@ -3,7 +3,7 @@
   import Icon from '#ui/base/kit/Icon.svelte';
   import TextField from '../TextField.svelte';
 
-  /** An own question with its answers. */
+  /** A custom question with its answers. */
   const { item, onChange }: { item: OwnQuestion; onChange: (item: OwnQuestion) => void } = $props();
   const { textMax, answerMax, answersMin, answersMax } = agendaLimits;
   const name = $props.id();

@@ -29,7 +29,7 @@
     return SimulatedLesson.open(lesson, seed, stepToContinue(lesson, { done: [], bookmark }));
   }
 
-  /** A sentence if the item cannot be played, and `null` for an own text. */
+  /** A sentence if the item cannot be played, and `null` for a custom text. */
   async function open(): Promise<SimulatedLesson | ScenarioPlayer | string | null> {
     const problem = faultOf(item) || (await unknownIn(item));
     const lesson = lessonIn(item);

@@ -11,7 +11,7 @@
   import { setLookBack } from '#ui/cluster/time/context.ts';
   import type { Homework } from './homework.svelte.ts';
 
-  /** A lesson as homework: it notes the step and the answers. */
+  /** A lesson as homework: it saves the step and the answers. */
   const { homework, played, next }: { homework: Homework; played: SimulatedLesson; next: string } =
     $props();
   const alone = new LessonAlone(untrack(() => played));

@@ -5,7 +5,7 @@
   import type { Homework } from './homework.svelte.ts';
   import HomeworkSlide from './HomeworkSlide.svelte';
 
-  /** An own question or sentence as homework. */
+  /** A custom question or sentence as homework. */
   interface Props {
     readonly homework: Homework;
     readonly item: Extract<AgendaItem, { text: string }>;

@@ -1,4 +1,4 @@
-/** How far one person is with an agenda, and what they have answered. This browser keeps it. */
+/** How far one person is with an agenda, and what they have answered. This browser stores it. */
 import * as v from 'valibot';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import { withoutNotes, type Agenda } from '#features/workshop/lessons/agenda.ts';
@@ -63,7 +63,7 @@ export class Homework {
     return index > 0 || step > 0 || answers.length > 0;
   }
 
-  /** After *Forget me*, which has deleted the note. */
+  /** After *Forget me*, which has deleted the stored progress. */
   forget(): void {
     this.standing = notBegun;
   }

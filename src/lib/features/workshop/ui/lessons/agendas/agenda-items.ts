@@ -22,7 +22,7 @@ export function titleOf(item: AgendaItem): string {
   return item.type === 'scenario' ? item.title : item.text.trim() || `New ${item.type}`;
 }
 
-/** For a wall, where an own question must not be read before its time. */
+/** For a wall, where a custom question must not be read before its time. */
 export const publicTitleOf = (item: AgendaItem): string =>
   'text' in item ? `Your ${item.type}` : titleOf(item);
 
@@ -81,7 +81,7 @@ export async function chosen(
 async function playable(item: AgendaItem, title: string): Promise<Lesson | PlayedItem> {
   if (faultOf(item) !== '') throw new Error(faultOf(item));
   const unknown = await unknownIn(item);
-  // One such item must not stop the hour.
+  // One such item must not stop the workshop.
   if (unknown !== '') return { type: 'sentence', title: 'A missing item', text: unknown };
   switch (item.type) {
     case 'lesson': {

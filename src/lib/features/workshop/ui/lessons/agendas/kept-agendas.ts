@@ -1,4 +1,4 @@
-/** The agendas of this browser. Each is a note of its own, so that two tabs can edit two of them. */
+/** The agendas of this browser. Each has its own storage key, so that two tabs can edit two of them. */
 import * as v from 'valibot';
 import {
   agendaSchema,
@@ -61,7 +61,7 @@ export const keptAgendaProblems = (): readonly string[] =>
 export const keepAgenda = (id: string, { agenda, isForeign }: OpenedAgenda): boolean =>
   browserStorage.set(prefix + id, JSON.stringify({ agenda, isForeign, changedAt: Date.now() }));
 
-/** Keeps it as a new one, and returns the address of its editor. */
+/** Saves it as a new one, and returns the address of its editor. */
 export function addAgenda(opened: OpenedAgenda): string {
   const id = Date.now().toString(36) + Math.random().toString(36).slice(2, 6);
   keepAgenda(id, opened);

@@ -1,4 +1,4 @@
-/** A lesson for one person. The page conducts it, and time stands still while the person reads a question or a result. */
+/** A lesson for one person. The page runs it, and time stands still while the person reads a question or a result. */
 import { ownAnswer } from '#features/workshop/lessons/public-view.ts';
 import { isRunning } from '#features/workshop/lessons/run.ts';
 import { scriptLink } from '#runtime/simulator/scripts/script-link.ts';

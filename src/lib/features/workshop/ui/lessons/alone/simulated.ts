@@ -1,4 +1,4 @@
-/** A lesson in a simulated cluster: the conductor and all participants in one place, on the cluster's clock. */
+/** A lesson in a simulated cluster: the runner and all participants in one place, on the cluster's clock. */
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import {
   stepsAt,
@@ -44,7 +44,7 @@ import { expiryActions, scriptActionsOf } from '#ui/screens/alone/actions.ts';
 import { alone, aloneNames } from '#ui/screens/alone/scenarios.ts';
 import { Timeline } from '#ui/screens/alone/timeline.ts';
 
-/** The conductor looks this often, in ticks. */
+/** The runner checks the reports this often, in ticks. */
 const tickMs = 100;
 /** A scenario is played this many times slower, so that people can follow it. */
 const slowdown = 6;

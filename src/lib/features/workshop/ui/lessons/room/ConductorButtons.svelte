@@ -5,7 +5,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import type { Lead } from '#features/workshop/in-room/lead.svelte.ts';
 
-  /** The steps that a lecturer can take now. A closed button can be pressed: the press then says why it did nothing. */
+  /** The steps that a lecturer can take now. A disabled button can be pressed: the press then says why it did nothing. */
   interface Props {
     readonly lead: Lead;
     readonly desk: Desk;

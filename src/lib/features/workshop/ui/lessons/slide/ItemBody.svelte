@@ -6,7 +6,7 @@
   import Scores from './Scores.svelte';
   import type { LessonView } from '../view.ts';
 
-  /** In the place of the cluster: an own sentence, the votes on an own question, a scenario, or what only runs alone. */
+  /** In the place of the cluster: a custom sentence or question, a scenario, or what only runs alone. */
   interface Props {
     readonly view: LessonView;
     readonly isWall: boolean;
